@@ -79,7 +79,7 @@ public final class BotMain {
             BotMetrics metrics = new BotMetrics(database, bot.messages(), clock);
             WebServer pages = bot.pages(settings.webPort());
             LOG.info("bot: pages at http://127.0.0.1:{}/", pages.port());
-            ConsumeEvents events = new ConsumeEvents(consumer(settings), bot.takeEvents());
+            ConsumeEvents events = new ConsumeEvents(consumer(settings), bot.takeEvents(), clock);
             try (KafkaEventSink publisher = new KafkaEventSink(producer(settings));
                     events;
                     bot;

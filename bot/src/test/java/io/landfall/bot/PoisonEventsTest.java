@@ -12,6 +12,7 @@ import io.landfall.contract.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +54,7 @@ class PoisonEventsTest {
     void showsTheNextFileBehindPoisonOnEveryTopic() throws Exception {
         try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT);
                 MockConsumer<byte[], byte[]> broker = new MockConsumer<>("earliest");
-                ConsumeEvents consume = new ConsumeEvents(broker, bot.bot.takeEvents())) {
+                ConsumeEvents consume = new ConsumeEvents(broker, bot.bot.takeEvents(), Clock.systemUTC())) {
             for (StageEvent event : TestEvents.ofEveryType("telegram-1", "telegram-2")) {
                 if (broker.subscription().contains(event.type().topic())) {
                     poison(event);

@@ -8,6 +8,7 @@ import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.text.UntrustedText;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -38,13 +39,15 @@ public final class ConsumeEvents implements AutoCloseable {
     private final Consumer<byte[], byte[]> consumer;
     private final TakeEvents take;
     private final CloudEventDeserializer deserializer = new CloudEventDeserializer();
+    private final BrokerWatch broker;
     private int failures;
     private volatile boolean assigned;
 
     /** Takes a consumer that starts at the earliest offset and confirms nothing by itself; it is closed with this. */
-    public ConsumeEvents(Consumer<byte[], byte[]> consumer, TakeEvents take) {
+    public ConsumeEvents(Consumer<byte[], byte[]> consumer, TakeEvents take, InstantSource clock) {
         this.consumer = consumer;
         this.take = take;
+        this.broker = new BrokerWatch(take::take, clock);
         consumer.subscribe(topics());
     }
 
@@ -61,6 +64,7 @@ public final class ConsumeEvents implements AutoCloseable {
         ConsumerRecords<byte[], byte[]> records = consumer.poll(LONGEST_POLL);
         assigned = assigned || !consumer.assignment().isEmpty();
         if (records.isEmpty()) {
+            broker.look(isConnected());
             return Duration.ZERO;
         }
         try {
@@ -74,6 +78,12 @@ public final class ConsumeEvents implements AutoCloseable {
         }
         consumer.commitSync(after(records));
         return Duration.ZERO;
+    }
+
+    private boolean isConnected() {
+        return consumer.metrics().entrySet().stream()
+                .filter(metric -> metric.getKey().name().equals("connection-count"))
+                .noneMatch(metric -> metric.getValue().metricValue().equals(0.0));
     }
 
     /** Whether the broker has given it partitions to read. */

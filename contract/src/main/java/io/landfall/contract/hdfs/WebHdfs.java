@@ -261,34 +261,44 @@ public final class WebHdfs {
      * @throws IOException if not
      */
     public void checkLive(boolean withDataNode) throws IOException, InterruptedException {
-        JsonNode state = state();
-        if (state.path("FSState").asText().isEmpty()) {
+        State state = state();
+        if (state.mode().isEmpty()) {
             throw new IOException("the NameNode has not loaded its image");
         }
         if (!withDataNode) {
             return;
         }
-        if (state.path("NumLiveDataNodes").asInt() < 1) {
+        if (state.dataNodes() < 1) {
             throw new IOException("no DataNode has reported to the NameNode");
         }
-        if (!takesFiles(state)) {
+        if (!state.takesFiles()) {
             throw new IOException("HDFS is in safe mode: blocks are missing");
         }
     }
 
-    /** Whether HDFS is in safe mode, in which it gives files and takes none. */
-    public boolean isReadOnly() throws IOException, InterruptedException {
-        return !takesFiles(state());
+    /**
+     * How HDFS is.
+     *
+     * @param mode in the NameNode's word; empty until it has loaded its image
+     * @param dataNodes how many are there
+     * @param freeBytes on all of them together
+     */
+    public record State(String mode, int dataNodes, long freeBytes) {
+        /** Whether files can be written. In safe mode they can only be read. */
+        public boolean takesFiles() {
+            return mode.equals("Operational");
+        }
     }
 
-    private JsonNode state() throws IOException, InterruptedException {
-        return http.getJson(URI.create(nameNode + "/jmx?qry=Hadoop:service=NameNode,name=FSNamesystemState"))
+    /** How HDFS is now. */
+    public State state() throws IOException, InterruptedException {
+        JsonNode state = http.getJson(URI.create(nameNode + "/jmx?qry=Hadoop:service=NameNode,name=FSNamesystemState"))
                 .path("beans")
                 .path(0);
-    }
-
-    private static boolean takesFiles(JsonNode state) {
-        return state.path("FSState").asText().equals("Operational");
+        return new State(
+                state.path("FSState").asText(),
+                state.path("NumLiveDataNodes").asInt(),
+                state.path("CapacityRemaining").asLong());
     }
 
     private URI address(String path, String operation) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.kafka.common.KafkaException;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Option;
 public final class DeployerMain implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(DeployerMain.class);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration BETWEEN_TOPICS = Duration.ofSeconds(30);
 
     @Option(names = "--flink", required = true, paramLabel = "url", description = "The JobManager's REST address.")
     private URI flink = URI.create("");
@@ -144,7 +146,29 @@ public final class DeployerMain implements Callable<Integer> {
                 },
                 "service-monitor");
         thread.start();
+        Thread topics = new Thread(this::keepTopics, "topics");
+        topics.setDaemon(true);
+        topics.start();
         return thread;
+    }
+
+    /** Without one of its topics the job can't go on. */
+    private void keepTopics() {
+        try {
+            while (true) {
+                Thread.sleep(BETWEEN_TOPICS.toMillis());
+                try {
+                    List<String> made = Topics.create(kafka);
+                    if (!made.isEmpty()) {
+                        LOG.warn("made topics again that somebody had deleted: {}", made);
+                    }
+                } catch (IOException e) {
+                    LOG.debug("Kafka does not answer", e); // which others notice
+                }
+            }
+        } catch (InterruptedException | org.apache.kafka.common.errors.InterruptException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private boolean createTopics() throws InterruptedException {

@@ -14,9 +14,15 @@ final class ReportFailure {
 
     private ReportFailure() {}
 
-    /** Whether the process must end: memory is short or the virtual machine is broken. */
+    /** Whether the process must end: memory is short, the virtual machine is broken, or a library could not be loaded. */
     static boolean endsTheProcess(@Nullable Throwable thrown) {
-        return thrown instanceof VirtualMachineError && !(thrown instanceof StackOverflowError);
+        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+            if (cause instanceof LinkageError
+                    || (cause instanceof VirtualMachineError && !(cause instanceof StackOverflowError))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The reason, in one line for people. */

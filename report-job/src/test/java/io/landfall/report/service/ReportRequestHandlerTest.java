@@ -134,8 +134,8 @@ class ReportRequestHandlerTest {
                         ServiceState.FAILING,
                         "report-climate-daily-begin-end-c-4-failed",
                         "c-4-result",
-                        ServiceState.RUNNING,
-                        "climate-summary-0123456789abcdef-g1-ready");
+                        "climate-summary-0123456789abcdef-g1-ready",
+                        ServiceState.RUNNING);
         assertThat(sent.events.get(2).data()).isInstanceOfSatisfying(CommandResult.class, result -> {
             assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
             assertThat(result.message())

@@ -8,12 +8,16 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Notices that nothing can be written to HDFS. That is usual for a moment when it starts. */
+/** Notices that nothing can be written to HDFS. */
 final class HdfsMode implements HealthCheck {
-    private static final Duration USUAL = Duration.ofMinutes(1);
+    /** HDFS starts in safe mode. */
+    private static final Duration USUAL = Duration.ofSeconds(30);
+
+    /** A DataNode leaves a gigabyte to other programs, and a block needs 128 MB more. */
+    private static final long LEAST_BYTES = 1152L << 20;
 
     private final WebHdfs hdfs;
-    private @Nullable Instant readOnlySince;
+    private @Nullable Instant fullSince;
 
     HdfsMode(WebHdfs hdfs) {
         this.hdfs = hdfs;
@@ -21,18 +25,24 @@ final class HdfsMode implements HealthCheck {
 
     @Override
     public Optional<ServiceHealth> judge(Instant now) throws IOException, InterruptedException {
-        if (!hdfs.isReadOnly()) {
-            readOnlySince = null;
+        WebHdfs.State state = hdfs.state();
+        boolean full = state.dataNodes() > 0 && state.freeBytes() / state.dataNodes() < LEAST_BYTES;
+        if (state.takesFiles() && !full) {
+            fullSince = null;
             return Optional.of(new ServiceHealth(ServiceState.RUNNING, "HDFS takes files."));
         }
-        if (readOnlySince == null) {
-            readOnlySince = now;
+        if (fullSince == null) {
+            fullSince = now;
         }
-        return Duration.between(readOnlySince, now).compareTo(USUAL) < 0
-                ? Optional.empty()
-                : Optional.of(new ServiceHealth(
-                        ServiceState.DOWN,
-                        "HDFS is in safe mode and takes no files, so that new ones wait. Start the DataNodes that are away; if"
-                                + " none is, `hdfs dfsadmin -safemode leave` ends it."));
+        if (Duration.between(fullSince, now).compareTo(USUAL) < 0) {
+            return Optional.empty();
+        }
+        return Optional.of(new ServiceHealth(
+                ServiceState.DOWN,
+                full
+                        ? "The disk of HDFS is full, so that new files wait. Delete what others left there, or add a disk; 1.2 GB must"
+                                + " be free."
+                        : "HDFS is in safe mode and takes no files, so that new ones wait. Start the DataNodes that are away; if none"
+                                + " is, `hdfs dfsadmin -safemode leave` ends it."));
     }
 }

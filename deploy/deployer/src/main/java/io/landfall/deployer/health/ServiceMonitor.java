@@ -49,6 +49,7 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
     private static final int LONGEST_CAUSE = 200;
 
     private final FlinkRest flink;
+    private final WebHdfs hdfs;
     private final ServiceStates known;
     private final ConsumerGroups groups;
     private final Map<String, HealthCheck> checks = new TreeMap<>();
@@ -83,6 +84,7 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
             Publisher publisher,
             InstantSource clock) {
         this.flink = flink;
+        this.hdfs = hdfs;
         this.known = new ServiceStates(bootstrapServers);
         this.groups = new ConsumerGroups(bootstrapServers);
         checks.put(HDFS, new HdfsMode(hdfs));
@@ -143,7 +145,7 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
     }
 
     private void lookAtJob(Instant now) throws IOException, InterruptedException {
-        if (deploying.getAsBoolean()) {
+        if (deploying.getAsBoolean() || !takesFiles()) {
             job = new JobHealth();
             return;
         }
@@ -173,6 +175,15 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
         }
         if (finding.isPresent() && isChange(service, finding.get())) {
             publish(service, finding.get(), now);
+        }
+    }
+
+    /** Without HDFS the job starts again and again, and nothing is wrong with it. */
+    private boolean takesFiles() throws InterruptedException {
+        try {
+            return hdfs.state().takesFiles();
+        } catch (IOException e) {
+            return true; // the job completes no checkpoint, which is published
         }
     }
 

@@ -31,12 +31,12 @@ public final class Topics {
     }
 
     /**
-     * Makes those that are missing.
+     * Makes those that are missing, and returns their names.
      *
      * @throws IOException if the broker does not answer
      */
-    public static void create(String bootstrapServers) throws IOException, InterruptedException {
-        create(
+    public static List<String> create(String bootstrapServers) throws IOException, InterruptedException {
+        return create(
                 bootstrapServers,
                 Arrays.stream(EventType.values())
                         .map(EventType::topic)
@@ -54,15 +54,15 @@ public final class Topics {
         create(bootstrapServers, List.of(new NewTopic(topic, partitions, (short) 1)));
     }
 
-    private static void create(String bootstrapServers, List<NewTopic> topics)
+    private static List<String> create(String bootstrapServers, List<NewTopic> topics)
             throws IOException, InterruptedException {
         try (Admin admin = KafkaClients.admin(bootstrapServers)) {
             Set<String> present = admin.listTopics().names().get(KafkaClients.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-            admin.createTopics(topics.stream()
-                            .filter(topic -> !present.contains(topic.name()))
-                            .toList())
-                    .all()
-                    .get(KafkaClients.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+            List<NewTopic> missing = topics.stream()
+                    .filter(topic -> !present.contains(topic.name()))
+                    .toList();
+            admin.createTopics(missing).all().get(KafkaClients.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+            return missing.stream().map(NewTopic::name).toList();
         } catch (ExecutionException | TimeoutException | KafkaException e) {
             throw new IOException("the broker at " + bootstrapServers + " does not answer: " + e.getMessage(), e);
         }

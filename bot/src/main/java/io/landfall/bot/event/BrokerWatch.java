@@ -1,0 +1,57 @@
+package io.landfall.bot.event;
+
+import io.landfall.contract.event.EventData.ServiceChanged;
+import io.landfall.contract.event.EventData.ServiceState;
+import io.landfall.contract.event.EventType;
+import io.landfall.contract.event.StageEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Locale;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Notices that Kafka is away. No event can say so, and the bot makes it itself. */
+final class BrokerWatch {
+    private static final String SERVICE = "kafka";
+    private static final Duration USUAL = Duration.ofMinutes(1);
+
+    private final Consumer<StageEvent> take;
+    private final InstantSource clock;
+    private Instant answered;
+    private @Nullable ServiceState said;
+
+    BrokerWatch(Consumer<StageEvent> take, InstantSource clock) {
+        this.take = take;
+        this.clock = clock;
+        this.answered = clock.instant();
+    }
+
+    /** Takes note of whether there is a connection now. */
+    void look(boolean connected) {
+        Instant now = clock.instant();
+        if (connected) {
+            answered = now;
+            say(ServiceState.RUNNING, "Kafka answers.", now);
+        } else if (Duration.between(answered, now).compareTo(USUAL) >= 0) {
+            say(
+                    ServiceState.DOWN,
+                    "Kafka does not answer. Nothing new is shown here until it does, and then all of it. Start it again.",
+                    now);
+        }
+    }
+
+    private void say(ServiceState state, String detail, Instant now) {
+        if (state != said) {
+            String id = SERVICE + "-" + state.name().toLowerCase(Locale.ROOT) + "-" + now.toEpochMilli();
+            take.accept(new StageEvent(
+                    id,
+                    SERVICE,
+                    StageEvent.BOT,
+                    now,
+                    EventType.SERVICE.sequence(),
+                    new ServiceChanged(SERVICE, state, detail)));
+            said = state;
+        }
+    }
+}
