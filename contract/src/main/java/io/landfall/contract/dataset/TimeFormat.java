@@ -2,6 +2,7 @@ package io.landfall.contract.dataset;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.nio.charset.Charset;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -38,6 +39,8 @@ public final class TimeFormat {
 
     /** Microseconds in the units of formats that count from 1970. */
     private static final Map<String, Long> EPOCHS = Map.of("epoch-seconds", 1_000_000L, "epoch-millis", 1_000L);
+
+    private static final long YEAR_10000_MICROS = 253_402_300_800_000_000L;
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}(\\.\\d{1,9})?");
 
@@ -140,6 +143,31 @@ public final class TimeFormat {
         }
         LocalTime time = parsed.isSupported(ChronoField.NANO_OF_DAY) ? LocalTime.from(parsed) : LocalTime.MIDNIGHT;
         return micros(day.atTime(time));
+    }
+
+    /**
+     * Like {@link #micros(String)}, for encoded text. A plain count since 1970 needs no string.
+     */
+    public long micros(byte[] bytes, int start, int length, Charset charset) {
+        long count = epoch > 0 ? count(bytes, start, length) : -1;
+        return count >= 0 && count < YEAR_10000_MICROS / epoch
+                ? count * epoch
+                : micros(new String(bytes, start, length, charset));
+    }
+
+    /** The value of 1 to 18 digits; -1 for anything else. */
+    private static long count(byte[] bytes, int start, int length) {
+        if (length < 1 || length > 18) {
+            return -1;
+        }
+        long count = 0;
+        for (int i = start; i < start + length; i++) {
+            if (bytes[i] < '0' || bytes[i] > '9') {
+                return -1;
+            }
+            count = 10 * count + bytes[i] - '0';
+        }
+        return count;
     }
 
     private long sinceEpoch(String text) {

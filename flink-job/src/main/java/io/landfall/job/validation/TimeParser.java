@@ -101,7 +101,7 @@ final class TimeParser {
             return parsed;
         }
         try {
-            result = format.any().micros(new String(bytes, start, length, charset));
+            result = format.any().micros(bytes, start, length, charset);
             return true;
         } catch (DateTimeException | ArithmeticException e) {
             return false; // invalid value: the row goes to quarantine

@@ -150,8 +150,13 @@ class DeclaredValuesTest {
                         "now"))
                 .containsExactly("2024-01-08T09:05:01", "2024-01-08T09:05:01.250", "1969-12-31T23:59:59", "type");
         assertThat(stored(
-                        "timestamp, logicalTypeOptions: {format: epoch-millis}", "1704704701250", "99999999999999999"))
-                .containsExactly("2024-01-08T09:05:01.250", "type");
+                        "timestamp, logicalTypeOptions: {format: epoch-millis}",
+                        "1704704701250",
+                        "253402300799999",
+                        "253402300800000",
+                        "99999999999999999",
+                        "18446744073709551617"))
+                .containsExactly("2024-01-08T09:05:01.250", "9999-12-31T23:59:59.999", "type", "type", "type");
     }
 
     @Test

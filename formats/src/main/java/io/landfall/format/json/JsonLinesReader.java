@@ -12,6 +12,7 @@ import io.landfall.format.record.RecordBuilder;
 import io.landfall.format.record.RecordLimits;
 import io.landfall.format.record.RecordReader;
 import io.landfall.format.record.RecordSink;
+import io.landfall.format.text.EightBytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class JsonLinesReader implements RecordReader {
     private static final int BLOCK = 64 << 10;
     private static final String RULE = "json";
+    /** Finding a shape costs as much as parsing a line, so lines of many shapes must not do it each. */
+    private static final int PARSED_BETWEEN_SHAPES = 32;
 
     private final InputStream in;
     private final RecordBuilder record;
@@ -31,6 +34,9 @@ public final class JsonLinesReader implements RecordReader {
     private final JsonFactory factory = JsonRecordDecoder.factory();
     private final BoundedBytes line = new BoundedBytes(RecordLimits.RECORD);
     private final byte[] block = new byte[BLOCK];
+    private final boolean keepsNumbers;
+    private @Nullable JsonLineShape shape;
+    private long parsed;
     private int position;
     private int limit;
     private long lineNumber;
@@ -44,6 +50,7 @@ public final class JsonLinesReader implements RecordReader {
      */
     public JsonLinesReader(InputStream in, DatasetContract contract) {
         this.in = in;
+        this.keepsNumbers = contract.csv().decimalSeparator() == '.';
         this.record = new RecordBuilder(contract, false);
         this.path = contract.place().map(place -> List.of(place.split("\\."))).orElse(List.of());
     }
@@ -93,10 +100,7 @@ public final class JsonLinesReader implements RecordReader {
                     return;
                 }
             }
-            int end = position;
-            while (end < limit && block[end] != '\n') {
-                end++;
-            }
+            int end = EightBytes.indexOf((byte) '\n', block, position, limit);
             line.add(block, position, end - position);
             position = end;
             if (end < limit) {
@@ -116,7 +120,7 @@ public final class JsonLinesReader implements RecordReader {
         return true;
     }
 
-    private void parse(RecordSink sink) {
+    private void parse(RecordSink sink) throws IOException {
         int length = line.length();
         if (length > 0 && line.array()[length - 1] == '\r') {
             length--;
@@ -127,8 +131,12 @@ public final class JsonLinesReader implements RecordReader {
         }
         if (!path.isEmpty()) {
             openRows(length, sink);
-            return;
+        } else if (shape == null || !shape.read(line.array(), length, lineNumber, sink)) {
+            parseObject(length, sink);
         }
+    }
+
+    private void parseObject(int length, RecordSink sink) throws IOException {
         record.begin();
         try (JsonParser parser = factory.createParser(line.array(), 0, length)) {
             JsonToken first = parser.nextToken();
@@ -157,6 +165,11 @@ public final class JsonLinesReader implements RecordReader {
             return;
         }
         record.finish(lineNumber, sink, line.array(), 0, length);
+        if (keepsNumbers && parsed++ % PARSED_BETWEEN_SHAPES == 0) {
+            try (JsonParser parser = factory.createParser(line.array(), 0, length)) {
+                JsonLineShape.of(parser, line.array(), length, record.paths()).ifPresent(found -> shape = found);
+            }
+        }
     }
 
     /** Goes to the array in the line that has its rows. */

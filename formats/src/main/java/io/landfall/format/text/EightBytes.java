@@ -46,6 +46,22 @@ public final class EightBytes {
         return ~(nonZero(word) | LOW_BITS);
     }
 
+    /** The first offset of a byte in a range, or the end of the range. */
+    public static int indexOf(byte wanted, byte[] bytes, int from, int to) {
+        long pattern = ONES * (wanted & 0xFF);
+        int i = from;
+        for (; to - i >= Long.BYTES; i += Long.BYTES) {
+            long found = zeros(at(bytes, i) ^ pattern);
+            if (found != 0) {
+                return i + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+            }
+        }
+        while (i < to && bytes[i] != wanted) {
+            i++;
+        }
+        return i;
+    }
+
     /** Whether all bytes in a range are ASCII, which is the same in every supported charset. */
     public static boolean areAscii(byte[] bytes, int from, int to) {
         int i = from;
