@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -65,8 +64,8 @@ final class RowTables {
             if (known.isEmpty()) {
                 List<String> definitions = new ArrayList<>();
                 for (Map.Entry<String, String> column : columns.entrySet()) {
-                    known.put(column.getKey(), type(column.getValue()));
-                    definitions.add(quoted(column.getKey()) + " " + type(column.getValue()));
+                    known.put(column.getKey(), PostgresType.declaration(column.getValue()));
+                    definitions.add(quoted(column.getKey()) + " " + PostgresType.declaration(column.getValue()));
                 }
                 definitions.addAll(List.of("_file integer", "_row bigint"));
                 statement.execute(
@@ -78,7 +77,7 @@ final class RowTables {
             }
             Map<String, String> places = new LinkedHashMap<>();
             for (Map.Entry<String, String> column : columns.entrySet()) {
-                String type = type(column.getValue());
+                String type = PostgresType.declaration(column.getValue());
                 String name = column.getKey();
                 if (known.containsKey(name) && !Objects.equals(known.get(name), type)) {
                     name += "_" + type.replaceAll("[^a-z0-9]+", "_").replaceAll("_$", "");
@@ -118,22 +117,6 @@ final class RowTables {
             }
         }
         return columns;
-    }
-
-    /** PostgreSQL's word for a type of DuckDB. */
-    private static String type(String duck) {
-        return switch (duck) {
-            case "BIGINT" -> "bigint";
-            case "INTEGER" -> "integer";
-            case "DOUBLE" -> "double precision";
-            case "BOOLEAN" -> "boolean";
-            case "DATE" -> "date";
-            case "TIME" -> "time without time zone";
-            case "TIMESTAMP" -> "timestamp without time zone";
-            case "TIMESTAMP WITH TIME ZONE" -> "timestamp with time zone";
-            default ->
-                duck.startsWith("DECIMAL") ? duck.toLowerCase(Locale.ROOT).replace("decimal", "numeric") : "text";
-        };
     }
 
     static String quoted(String name) {

@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 final class TargetLoop implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(TargetLoop.class);
     private static final long PAUSE_MILLIS = 1_000;
+    private static final long IDLE_STEP_MILLIS = 50;
     private static final long LONGEST_PAUSE_MILLIS = 30_000;
 
     private final String name;
@@ -59,15 +60,16 @@ final class TargetLoop implements Runnable {
             while (true) {
                 try (Target target = opener.open()) {
                     LOG.info("{}: ready, into {}", name, target);
+                    long idle = PAUSE_MILLIS;
                     while (true) {
                         int units = ledger.round(target);
                         completeAt = Instant.now();
                         complete = true;
                         obstacle = "";
                         pause = PAUSE_MILLIS;
-                        if (units == 0) {
-                            Thread.sleep(PAUSE_MILLIS);
-                        }
+                        // More units are likely soon after one.
+                        idle = units > 0 ? 0 : Math.min(idle + IDLE_STEP_MILLIS, PAUSE_MILLIS);
+                        Thread.sleep(idle);
                     }
                 } catch (IOException | SQLException | RuntimeException e) {
                     obstacle = String.valueOf(e.getMessage()).replaceFirst("(?s)(\\. |\\.?\\n).*|\\.$", "");
