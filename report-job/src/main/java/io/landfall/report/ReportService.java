@@ -30,6 +30,9 @@ public final class ReportService {
     private static final int WRONG_SETTINGS = 2;
     private static final int PATIENCE_SECONDS = 20;
 
+    /** Parses its files when it is first used, which takes longer than reading a contract. */
+    private static final Configuration HADOOP = new Configuration();
+
     private ReportService() {}
 
     /** Runs until the process is asked to end. */
@@ -83,7 +86,7 @@ public final class ReportService {
 
     static ContractsInForce contractsInForce(Settings settings) throws IOException {
         URI root = settings.uri(Setting.HDFS);
-        FileSystem files = FileSystem.get(root, new Configuration());
+        FileSystem files = FileSystem.get(root, HADOOP);
         return new ContractsInForce(new ContractStore(new HadoopFiles(files, new Path(root))));
     }
 

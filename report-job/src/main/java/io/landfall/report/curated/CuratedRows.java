@@ -19,6 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.Path;
+import org.apache.parquet.HadoopReadOptions;
+import org.apache.parquet.ParquetReadOptions;
 import org.apache.parquet.hadoop.ParquetFileReader;
 import org.apache.parquet.hadoop.util.HadoopInputFile;
 import org.apache.spark.sql.DataFrameReader;
@@ -61,7 +63,12 @@ public final class CuratedRows {
     /** The rows of the entries in parts of a kind. */
     public static Dataset<Row> read(
             SparkSession spark, Path root, StructType schema, List<LedgerEntry> entries, Part.Kind kind) {
-        return read(root, spark.read().schema(schema), entries, kind)
+        return read(
+                        spark.sparkContext().hadoopConfiguration(),
+                        root,
+                        spark.read().schema(schema),
+                        entries,
+                        kind)
                 .orElseGet(() -> spark.createDataFrame(new ArrayList<>(), schema));
     }
 
@@ -72,13 +79,18 @@ public final class CuratedRows {
      * @param entries entries of one dataset, one a file
      */
     public static Dataset<Row> read(SparkSession spark, Path root, List<LedgerEntry> entries) {
-        return read(root, spark.read().option("mergeSchema", "true"), entries, Part.Kind.CURATED)
+        return read(
+                        spark.sparkContext().hadoopConfiguration(),
+                        root,
+                        spark.read().option("mergeSchema", "true"),
+                        entries,
+                        Part.Kind.CURATED)
                 .orElseGet(spark::emptyDataFrame);
     }
 
     private static Optional<Dataset<Row>> read(
-            Path root, DataFrameReader reader, List<LedgerEntry> entries, Part.Kind kind) {
-        Configuration configuration = new Configuration();
+            Configuration configuration, Path root, DataFrameReader reader, List<LedgerEntry> entries, Part.Kind kind) {
+
         Map<String, Path> paths = new TreeMap<>();
         Map<String, Long> claimed = new HashMap<>();
         Set<String> claims = new LinkedHashSet<>();
@@ -118,7 +130,9 @@ public final class CuratedRows {
 
     /** Number of all rows of a part; -1 if it can't be read, which its reader will say with the place. */
     private static long rows(Path part, Configuration configuration) {
-        try (ParquetFileReader file = ParquetFileReader.open(HadoopInputFile.fromPath(part, configuration))) {
+        // Without options, Parquet parses Hadoop's configuration again for each file.
+        ParquetReadOptions options = HadoopReadOptions.builder(configuration).build();
+        try (ParquetFileReader file = ParquetFileReader.open(HadoopInputFile.fromPath(part, configuration), options)) {
             return file.getRecordCount();
         } catch (IOException | RuntimeException e) {
             LOG.debug("can't read the footer of {}", part, e);

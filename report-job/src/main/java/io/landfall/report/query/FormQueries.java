@@ -45,6 +45,9 @@ public final class FormQueries implements Results {
      */
     public FormQueries(SparkSession shared, Path root, ReportSource source) {
         this.spark = shared.newSession();
+        // With a class loader of its own, each session would compile all generated code again.
+        spark.conf().set("spark.sql.artifact.isolation.enabled", false);
+        spark.conf().set("spark.sql.ui.explainMode", "simple");
         if (source.sealed().stream().mapToLong(entry -> entry.rows().stored()).sum() < FEW_ROWS) {
             // Compiling the plans of few rows takes longer than running them.
             spark.conf().set("spark.sql.codegen.wholeStage", false);
@@ -55,6 +58,8 @@ public final class FormQueries implements Results {
         spark.conf().set("spark.sql.sources.parallelPartitionDiscovery.threshold", Integer.MAX_VALUE);
         // Thousands of small files are no reason for thousands of tasks.
         spark.conf().set("spark.sql.files.openCostInBytes", 0);
+        // One task for each core: with three tasks on two cores, one core is idle at the end.
+        spark.conf().set("spark.sql.files.maxPartitionBytes", "1g");
         spark.conf().set("spark.sql.parquet.columnarReaderBatchSize", BATCH_ROWS);
         FastDays.in(spark);
         this.source = source;

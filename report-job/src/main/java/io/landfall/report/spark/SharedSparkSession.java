@@ -33,6 +33,8 @@ public final class SharedSparkSession implements AutoCloseable {
         configuration.setIfMissing("spark.ui.retainedJobs", "100");
         configuration.setIfMissing("spark.ui.retainedStages", "100");
         configuration.setIfMissing("spark.sql.ui.retainedExecutions", "50");
+        // One report has more generated classes than the 100 that Spark keeps.
+        configuration.setIfMissing("spark.sql.codegen.cache.maxEntries", "1000");
         configuration.setIfMissing("spark.sql.shuffle.partitions", FEW_PARTITIONS);
         // Otherwise Spark makes this folder wherever a person calls it.
         configuration.setIfMissing(
