@@ -45,8 +45,12 @@ final class MessageRange {
         return offset >= next && offset - next <= LONGEST_GAP;
     }
 
-    /** Adds a message. JSON means the same with blanks in the place of line breaks, which are only between its values. */
-    void add(long offset, byte @Nullable [] message) {
+    /**
+     * Adds a message, and returns by how many bytes the range grew. JSON means the same with blanks in the place of line breaks,
+     * which are only between its values.
+     */
+    int add(long offset, byte @Nullable [] message) {
+        int before = lines.size();
         for (; next < offset; next++) {
             lines.write('\n');
         }
@@ -62,10 +66,7 @@ final class MessageRange {
         lines.write(text, start, text.length - start);
         lines.write('\n');
         next++;
-    }
-
-    int bytes() {
-        return lines.size();
+        return lines.size() - before;
     }
 
     byte[] content() {

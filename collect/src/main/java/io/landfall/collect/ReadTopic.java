@@ -43,6 +43,8 @@ final class ReadTopic {
     /** Those who make a topic may come after its contract. */
     private static final Duration UNTIL_MISSED = Duration.ofMinutes(2);
 
+    private static final int MOST_POLLED = 5_000;
+
     /** Of all topics together. */
     private static final long MOST_BYTES = 48L << 20;
 
@@ -59,6 +61,7 @@ final class ReadTopic {
     private final Map<Integer, MessageRange> open = new HashMap<>();
     private final Instant begun;
     private Instant openSince = Instant.MAX;
+    private long openBytes;
 
     /**
      * Reads for a dataset.
@@ -133,6 +136,10 @@ final class ReadTopic {
                 "read_committed",
                 ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
                 false,
+                ConsumerConfig.MAX_POLL_RECORDS_CONFIG,
+                MOST_POLLED,
+                ConsumerConfig.RECEIVE_BUFFER_CONFIG,
+                -1, // the operating system adapts it
                 ConsumerConfig.FETCH_MAX_BYTES_CONFIG,
                 Math.max(1 << 20, (16 << 20) / topics.getAsInt()));
         try (Consumer<byte[], byte[]> consumer =
@@ -249,8 +256,8 @@ final class ReadTopic {
             range = new MessageRange(message.offset());
             open.put(message.partition(), range);
         }
-        range.add(message.offset(), text);
-        if (open.values().stream().mapToLong(MessageRange::bytes).sum() > MOST_BYTES / topics.getAsInt()) {
+        openBytes += range.add(message.offset(), text);
+        if (openBytes * topics.getAsInt() > MOST_BYTES) {
             closeRanges();
         }
     }
@@ -277,6 +284,7 @@ final class ReadTopic {
             handOver.add(input);
         }
         open.clear();
+        openBytes = 0;
         handOver.close();
     }
 }

@@ -170,7 +170,7 @@ public final class LandfallSystem {
         return defaults.process("datanode", "HDFS DataNode")
                 .jars(settings.home().lib("hdfs"))
                 .main(HdfsStorage.DATA_NODE)
-                .jvm(ProcessDefaults.SMALL)
+                .jvm(ProcessDefaults.COPIER)
                 .jvm("-Xms64m", "-Xmx256m")
                 .listens(
                         settings.port(Setting.PORT_DATANODE),
@@ -289,6 +289,7 @@ public final class LandfallSystem {
                 .jvm("@" + settings.home().sparkMetrics())
                 .jvm("-Xms128m", "-Xmx1g")
                 .environment(settings.forParts())
+                .prepare(() -> hdfsStorage().writeClientConfiguration(defaults.folder("report")))
                 .listens(settings.port(Setting.SPARK_UI_PORT))
                 // Spark takes as much time to start as all others together, and no file needs it before it is sealed.
                 .after(DEPLOYER)
@@ -315,7 +316,7 @@ public final class LandfallSystem {
         ProcessSpec.Declaration publish = defaults.process(PUBLISH, "Publisher of rows")
                 .jars(settings.home().lib("publish"))
                 .main("io.landfall.publish.PublishMain")
-                .jvm(ProcessDefaults.SMALL)
+                .jvm(ProcessDefaults.COPIER)
                 .jvm("-Xms16m", "-Xmx128m")
                 .environment(settings.forPublisher())
                 .prepare(settings::writeSecrets)
@@ -331,7 +332,7 @@ public final class LandfallSystem {
         return defaults.process("collect", "Collector of rows")
                 .jars(settings.home().lib("collect"))
                 .main("io.landfall.collect.CollectMain")
-                .jvm(ProcessDefaults.SMALL)
+                .jvm(ProcessDefaults.COPIER)
                 .jvm("-Xms16m", "-Xmx512m")
                 .environment(settings.forCollector())
                 .jvm("-Dlandfall.windowJob=" + windowJob())

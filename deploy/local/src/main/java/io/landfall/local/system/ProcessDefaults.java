@@ -12,16 +12,11 @@ final class ProcessDefaults {
     /** For processes that do little: they start quickly and stay small. */
     static final List<String> SMALL = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
-    /**
-     * For processes that do the work. The optimising compiler takes only what is really hot: its own work would
-     * otherwise cost more than it saves while everything starts. Loops over batches are, after some dozens of batches.
-     */
-    static final List<String> WORKER = List.of(
-            "-XX:+UseParallelGC",
-            "-XX:Tier4InvocationThreshold=30000",
-            "-XX:Tier4MinInvocationThreshold=60",
-            "-XX:Tier4CompileThreshold=60000",
-            "-XX:Tier4BackEdgeThreshold=100000");
+    /** For processes that do the work. */
+    static final List<String> WORKER = optimising("-XX:+UseParallelGC");
+
+    /** For small processes that all bytes pass through: only optimised code has the processor's instructions for checksums. */
+    static final List<String> COPIER = optimising("-XX:+UseSerialGC");
 
     private static final List<String> INHERITED = List.of("PATH", "HOME", "USER", "TZ", "TMPDIR");
 
@@ -29,6 +24,19 @@ final class ProcessDefaults {
 
     ProcessDefaults(LocalSettings settings) {
         this.settings = settings;
+    }
+
+    /**
+     * The optimising compiler takes only what is really hot: its own work would otherwise cost more than it saves while
+     * everything starts. Loops over batches are, after some dozens of batches.
+     */
+    private static List<String> optimising(String collector) {
+        return List.of(
+                collector,
+                "-XX:Tier4InvocationThreshold=30000",
+                "-XX:Tier4MinInvocationThreshold=60",
+                "-XX:Tier4CompileThreshold=60000",
+                "-XX:Tier4BackEdgeThreshold=100000");
     }
 
     /** The virtual machine that runs this code. */
