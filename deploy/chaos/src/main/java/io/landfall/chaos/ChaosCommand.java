@@ -254,11 +254,12 @@ public final class ChaosCommand implements Callable<Integer> {
                     Load messages = new StreamsLoad(
                             system, length * 30_000, length * 20, Duration.ofSeconds(20), seed, patience);
                     Load documents = new ReportsLoad(system, Math.max(1, length / 2), patience);
-                    Load chat = new CommandsLoad(system, length * 10, patience)) {
+                    Load chat = new CommandsLoad(system, length * 10, patience);
+                    Load pages = new PagesLoad(system, patience)) {
                 SoakRun run = new SoakRun(
                         terminal,
                         system,
-                        List.of(files, messages, documents, chat),
+                        List.of(files, messages, documents, chat, pages),
                         Duration.ofMinutes(length),
                         patience,
                         seed);

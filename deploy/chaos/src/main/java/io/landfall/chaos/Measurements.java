@@ -28,7 +28,6 @@ import org.jfree.chart.ChartUtils;
 import org.jfree.chart.JFreeChart;
 import org.jfree.chart.axis.NumberAxis;
 import org.jfree.chart.plot.CombinedDomainXYPlot;
-import org.jfree.chart.plot.DefaultDrawingSupplier;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
 import org.jfree.data.xy.XYSeries;
@@ -44,7 +43,7 @@ final class Measurements {
     private static final int LEAST_VALUES = 3;
     private static final double GROWTH = 1.25;
     private static final double MEGABYTE = 1 << 20;
-    private static final List<String> FOLDERS = List.of("hdfs", "kafka", "postgres", "logs");
+    private static final List<String> FOLDERS = List.of("hdfs", "kafka", "postgres", "logs", "flink", "tmp");
 
     private final LandfallSystem system;
     private final long begin = System.nanoTime();
@@ -106,7 +105,11 @@ final class Measurements {
             LOG.debug("the JobManager was just killed", e);
         }
         for (String folder : FOLDERS) {
-            add(Measure.DISK, folder, size(system.settings().var(folder)) / MEGABYTE);
+            try {
+                add(Measure.DISK, folder + "/", size(system.settings().var(folder)) / MEGABYTE);
+            } catch (IOException | UncheckedIOException e) {
+                LOG.debug("a file in {} was deleted meanwhile", folder, e);
+            }
         }
     }
 
@@ -137,11 +140,9 @@ final class Measurements {
                 .add(minutes, value);
     }
 
-    private static long size(Path folder) {
+    private static long size(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.mapToLong(file -> file.toFile().length()).sum();
-        } catch (IOException | UncheckedIOException e) {
-            return 0; // a file was deleted meanwhile, or there is none yet
         }
     }
 
@@ -183,13 +184,13 @@ final class Measurements {
         CombinedDomainXYPlot all = new CombinedDomainXYPlot(new NumberAxis("minutes"));
         List<String> lines = new ArrayList<>(List.of("measure,name,minutes,value"));
         Map<String, Color> colors = new TreeMap<>();
-        DefaultDrawingSupplier supplier = new DefaultDrawingSupplier();
+
         values.forEach((measure, series) -> {
             XYSeriesCollection data = new XYSeriesCollection();
             XYLineAndShapeRenderer renderer = new XYLineAndShapeRenderer(true, false);
             series.forEach((process, line) -> {
-                renderer.setSeriesPaint(data.getSeriesCount(), colors.computeIfAbsent(process, first ->
-                        (Color) supplier.getNextPaint()));
+                renderer.setSeriesPaint(
+                        data.getSeriesCount(), colors.computeIfAbsent(process, first -> color(colors.size())));
                 renderer.setSeriesStroke(data.getSeriesCount(), new BasicStroke(2));
                 renderer.setSeriesVisibleInLegend(
                         data.getSeriesCount(), measure != Measure.THREADS && measure != Measure.FILES);
@@ -214,5 +215,10 @@ final class Measurements {
         Path picture = folder.resolve(name + ".png");
         ChartUtils.saveChartAsPNG(picture.toFile(), new JFreeChart(null, null, all, true), 1000, 1300);
         return picture;
+    }
+
+    /** Steps of the golden ratio keep any number of hues apart. */
+    private static Color color(int index) {
+        return Color.getHSBColor(index * 0.618f, 0.9f, 0.9f - 0.2f * (index % 3));
     }
 }

@@ -107,6 +107,7 @@ final class SoakRun {
         }
         wrong.addAll(measurements.growing());
         Path curves = measurements.write(results, "soak-" + length.toMinutes() + "m-seed-" + seed);
+        system.supervisor().notes().forEach(terminal::say);
         wrong.forEach(terminal::complain);
         terminal.say("the curves are in " + curves);
         terminal.say("minutes=%d %s kills=%d redeploys=%d contracts=%d wrong=%d seed=%d"
@@ -132,7 +133,12 @@ final class SoakRun {
     private List<String> feed(Load load) throws Exception {
         for (int part = 0; part < parts(); part++) {
             sleepUntil(STEP.multipliedBy(part));
-            load.feed(part, parts());
+            try {
+                load.feed(part, parts());
+            } catch (IOException e) {
+                terminal.complain("a load ends early: " + e.getMessage());
+                throw e;
+            }
         }
         return load.wrong();
     }
