@@ -101,7 +101,7 @@ final class ChangesLoad implements Load {
     @Override
     public void feed(int part, int parts) throws IOException, InterruptedException, SQLException {
         if (reader == null) {
-            reader = new ConstantReader(system.system().settings());
+            reader = new ConstantReader(system.system().settings(), DATASET);
         }
         int until = (int) ((long) changes * (part + 1) / parts);
         while (changed < until && difference.isEmpty()) {

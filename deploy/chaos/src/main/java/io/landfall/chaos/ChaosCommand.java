@@ -231,8 +231,7 @@ public final class ChaosCommand implements Callable<Integer> {
         }
         return CommandLock.holding(runs, "chaos", () -> {
             Path folder = runs.resolve(name + "-seed-" + seed);
-            FolderTree.remove(folder);
-            ChaosSystem system = ChaosSystem.in(folder, home, terminal, processes);
+            ChaosSystem system = newSystem(folder, processes);
             try (Load load = maker.make(system)) {
                 return leave(folder, new LoadRun(terminal, system, load, planned, seed).run()) ? 0 : Refusal.BROKEN;
             }
@@ -248,8 +247,7 @@ public final class ChaosCommand implements Callable<Integer> {
         Duration patience = Duration.ofSeconds(timeout);
         return CommandLock.holding(runs, "chaos", () -> {
             Path folder = runs.resolve("soak-seed-" + seed);
-            FolderTree.remove(folder);
-            ChaosSystem system = ChaosSystem.in(folder, home, terminal, SoakRun.PROCESSES);
+            ChaosSystem system = newSystem(folder, SoakRun.PROCESSES);
             try (Load files = new ChangesLoad(system, terminal, length * 15, seed, patience);
                     Load messages = new StreamsLoad(
                             system, length * 30_000, length * 20, Duration.ofSeconds(20), seed, patience);
@@ -266,6 +264,21 @@ public final class ChaosCommand implements Callable<Integer> {
                 return leave(folder, run.run(runs)) ? 0 : Refusal.BROKEN;
             }
         });
+    }
+
+    /** Replaces what an earlier run has left in a folder. Ctrl-C ends the processes, which belong to no terminal. */
+    private ChaosSystem newSystem(Path folder, List<String> processes) throws IOException, InterruptedException {
+        ChaosSystem.endLeftovers(folder, home);
+        FolderTree.remove(folder);
+        ChaosSystem system = ChaosSystem.in(folder, home, terminal, processes);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            try {
+                system.end();
+            } catch (IOException | InterruptedException e) {
+                terminal.complain("not all processes have ended; the same command ends them when it starts: " + e);
+            }
+        }));
+        return system;
     }
 
     private boolean leave(Path folder, boolean clean) throws IOException {

@@ -53,7 +53,7 @@ final class ChaosOracle {
             if (there != files) {
                 findings.deviation("PostgreSQL has " + there + " of " + files + " files");
             }
-            tables.get().torn().forEach(findings::deviation);
+            tables.get().torn(PublishedRows.ALL).forEach(findings::deviation);
         }
         try (StoredParts stored = new StoredParts(hdfs, copies)) {
             for (PlannedFile file : plan.files()) {

@@ -12,11 +12,13 @@ final class ConstantReader implements AutoCloseable {
     private static final long PAUSE_MILLIS = 100;
 
     private final LocalSettings settings;
+    private final String datasets;
     private final Thread thread = new Thread(this::look, "constant reader");
     private final AtomicInteger looks = new AtomicInteger();
     private volatile List<String> torn = List.of();
 
-    ConstantReader(LocalSettings settings) {
+    ConstantReader(LocalSettings settings, String datasets) {
+        this.datasets = datasets;
         this.settings = settings;
         thread.setDaemon(true);
         thread.start();
@@ -36,7 +38,7 @@ final class ConstantReader implements AutoCloseable {
         while (!Thread.currentThread().isInterrupted()) {
             try (PublishedRows rows = PublishedRows.of(settings)) {
                 while (torn.isEmpty()) {
-                    torn = rows.torn();
+                    torn = rows.torn(datasets);
                     looks.incrementAndGet();
                     TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
                 }

@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
 
 /** Reads the tables in PostgreSQL as a person would. */
 final class PublishedRows implements AutoCloseable {
+    /** Every dataset. */
+    static final String ALL = "%";
+
     private static final Duration GLANCE = Duration.ofMillis(200);
 
     private final Connection connection;
@@ -51,9 +54,14 @@ final class PublishedRows implements AutoCloseable {
         }
     }
 
-    /** Files of which more or fewer rows are there than {@code files} says, in one look; none ever, if all is well. */
-    List<String> torn() throws SQLException {
-        List<String> tables = texts("SELECT quote_ident(name) FROM landfall.tables ORDER BY name");
+    /**
+     * Files of which more or fewer rows are there than {@code files} says, in one look; none ever, if all is well.
+     *
+     * @param datasets a name, or {@link #ALL}
+     */
+    List<String> torn(String datasets) throws SQLException {
+        List<String> tables = texts(
+                "SELECT quote_ident(name) FROM landfall.tables WHERE dataset LIKE '" + datasets + "' ORDER BY name");
         return tables.isEmpty()
                 ? List.of()
                 : texts(tables.stream()
