@@ -188,7 +188,8 @@ final class ChangesLoad implements Load {
     }
 
     private int generation(String name) throws InterruptedException, SQLException {
-        List<String> found = ask("SELECT generation FROM landfall.files WHERE name = '" + name + "'");
+        List<String> found = ask(
+                "SELECT generation FROM landfall.files WHERE dataset = '" + DATASET + "' AND name = '" + name + "'");
         return Integer.parseInt(found.get(0));
     }
 

@@ -13,6 +13,7 @@ import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.system.LandfallSystem;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,8 +136,8 @@ final class SoakRun {
             sleepUntil(STEP.multipliedBy(part));
             try {
                 load.feed(part, parts());
-            } catch (IOException e) {
-                terminal.complain("a load ends early: " + e.getMessage());
+            } catch (IOException | SQLException | RuntimeException e) {
+                terminal.complain("a load ends early: " + e);
                 throw e;
             }
         }
