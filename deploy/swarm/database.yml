@@ -26,7 +26,7 @@ services:
       - {type: tmpfs, target: /run/postgresql}
       - {type: tmpfs, target: /tmp}
     healthcheck:
-      {test: [CMD, pg_isready, -h, database, -U, landfall], interval: 10s, timeout: 10s, start_period: 60s, retries: 6}
+      {test: [CMD, pg_isready, -h, database, -U, landfall], interval: 10s, timeout: 10s, start_period: 10m, retries: 6}
     deploy:
       endpoint_mode: dnsrr
       placement: {constraints: ["node.labels.landfall.host == ${LANDFALL_MAIN_HOST:-1}"]}

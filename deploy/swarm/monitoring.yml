@@ -20,7 +20,7 @@ services:
     volumes: [{type: volume, source: prometheus, target: /prometheus}, {type: tmpfs, target: /tmp}]
     healthcheck:
       test: [CMD, promtool, query, instant, http://localhost:9090/prometheus, vector(1)]
-      start_period: 2m
+      start_period: 10m
     deploy:
       endpoint_mode: dnsrr
       placement: {constraints: ["node.labels.landfall.host == ${LANDFALL_MAIN_HOST:-1}"]}

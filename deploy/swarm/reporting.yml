@@ -12,7 +12,7 @@ x-spark: &spark
 
 x-restart: &restart {condition: any, delay: 5s}
 x-update: &update {order: stop-first, failure_action: rollback, monitor: 60s}
-x-health: &health {interval: 10s, timeout: 10s, start_period: 180s, retries: 6}
+x-health: &health {interval: 10s, timeout: 10s, start_period: 10m, retries: 6}
 
 services:
   # What it knows is kept on disk: after a restart the report service and its executors go on.

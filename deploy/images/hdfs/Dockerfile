@@ -5,4 +5,4 @@ ADD lib.tar rootfs.tar /
 ENV PATH=/opt/hadoop/bin:${PATH} HADOOP_CONF_DIR=/opt/hadoop/etc/hadoop
 VOLUME /data
 ENTRYPOINT ["/opt/hadoop/bin/start"]
-HEALTHCHECK --interval=10s --timeout=10s --start-period=60s --retries=6 CMD ["/opt/hadoop/bin/healthy"]
+HEALTHCHECK --interval=10s --timeout=10s --start-period=10m --retries=6 CMD ["/opt/hadoop/bin/healthy"]

@@ -5,4 +5,4 @@ ADD lib.tar rootfs.tar /
 ENV PATH=/opt/zookeeper/bin:${PATH}
 VOLUME /data
 ENTRYPOINT ["/opt/zookeeper/bin/start"]
-HEALTHCHECK --interval=10s --timeout=10s --start-period=30s --retries=6 CMD ["/opt/zookeeper/bin/healthy"]
+HEALTHCHECK --interval=10s --timeout=10s --start-period=10m --retries=6 CMD ["/opt/zookeeper/bin/healthy"]
