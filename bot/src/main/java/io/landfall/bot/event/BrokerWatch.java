@@ -19,7 +19,7 @@ final class BrokerWatch {
     private final Consumer<StageEvent> take;
     private final InstantSource clock;
     private Instant answered;
-    private @Nullable ServiceState said;
+    private @Nullable ServiceState reported;
 
     BrokerWatch(Consumer<StageEvent> take, InstantSource clock) {
         this.take = take;
@@ -32,17 +32,17 @@ final class BrokerWatch {
         Instant now = clock.instant();
         if (connected) {
             answered = now;
-            say(ServiceState.RUNNING, "Kafka answers.", now);
+            report(ServiceState.RUNNING, "Kafka answers.", now);
         } else if (Duration.between(answered, now).compareTo(USUAL) >= 0) {
-            say(
+            report(
                     ServiceState.DOWN,
                     "Kafka does not answer. Nothing new is shown here until it does, and then all of it. Start it again.",
                     now);
         }
     }
 
-    private void say(ServiceState state, String detail, Instant now) {
-        if (state != said) {
+    private void report(ServiceState state, String detail, Instant now) {
+        if (state != reported) {
             String id = SERVICE + "-" + state.name().toLowerCase(Locale.ROOT) + "-" + now.toEpochMilli();
             take.accept(new StageEvent(
                     id,
@@ -51,7 +51,7 @@ final class BrokerWatch {
                     now,
                     EventType.SERVICE.sequence(),
                     new ServiceChanged(SERVICE, state, detail)));
-            said = state;
+            reported = state;
         }
     }
 }

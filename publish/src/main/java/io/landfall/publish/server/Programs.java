@@ -27,7 +27,7 @@ import org.tukaani.xz.XZInputStream;
  * PostgreSQL's programs: the newest that this machine has, or else those that Landfall brings.
  *
  * @param folder with {@code initdb} and {@code postgres}
- * @param version the first number of PostgreSQL's, which tells whether programs and data fit
+ * @param version the first number of PostgreSQL's, which decides whether programs and data fit
  */
 record Programs(Path folder, int version) {
     private static final int OLDEST = 15;

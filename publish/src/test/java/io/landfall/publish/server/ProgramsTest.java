@@ -74,7 +74,7 @@ class ProgramsTest {
     }
 
     @Test
-    void dataOfAVersionThatNobodyHasAreNotTouched() throws Exception {
+    void dataOfAVersionThatIsNotInstalledAreNotTouched() throws Exception {
         Path data = Files.createDirectories(folder.resolve("data"));
         Files.writeString(data.resolve("PG_VERSION"), "9\n");
         assertThatThrownBy(() -> Programs.forData(data, folder.resolve("programs")))

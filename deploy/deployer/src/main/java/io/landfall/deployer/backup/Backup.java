@@ -93,19 +93,19 @@ public final class Backup {
         Instant time = Instant.now();
         String snapshot = hdfs.createSnapshot(name);
         try {
-            List<StoredFile> files = new ArrayList<>();
+            List<BackupFile> files = new ArrayList<>();
             for (WebHdfs.Entry entry : hdfs.list(snapshot)) {
                 if (!entry.name().equals(FLINK)) {
                     collect(snapshot, "", entry, files);
                 }
             }
             Files.createDirectories(part);
-            for (StoredFile file : files) {
+            for (BackupFile file : files) {
                 Files.createDirectories(part.resolve(file.path()).getParent());
             }
             long copied = Transfer.all(files, file -> copy(snapshot, file, part, earlier), terminal);
-            List<StoredFile> kept = Restore.files(part);
-            long bytes = kept.stream().mapToLong(StoredFile::bytes).sum();
+            List<BackupFile> kept = Restore.files(part);
+            long bytes = kept.stream().mapToLong(BackupFile::bytes).sum();
             Files.write(part.resolve(Content.NAME), Json.bytes(new Content(time, kept.size(), bytes)));
             terminal.say(kept.size() + " files with " + Transfer.size(bytes));
             terminal.say(Transfer.size(copied) + " copied"
@@ -117,11 +117,11 @@ public final class Backup {
         return Files.move(part, folder.resolve(NAME.format(time)));
     }
 
-    private void collect(String snapshot, String folder, WebHdfs.Entry entry, List<StoredFile> files)
+    private void collect(String snapshot, String folder, WebHdfs.Entry entry, List<BackupFile> files)
             throws IOException, InterruptedException {
         String path = folder + entry.name();
         if (!entry.folder()) {
-            files.add(new StoredFile(path, entry.bytes(), entry.modified()));
+            files.add(new BackupFile(path, entry.bytes(), entry.modified()));
             return;
         }
         for (WebHdfs.Entry child : hdfs.list(snapshot + "/" + path)) {
@@ -129,7 +129,7 @@ public final class Backup {
         }
     }
 
-    private long copy(String snapshot, StoredFile file, Path part, List<Path> earlier)
+    private long copy(String snapshot, BackupFile file, Path part, List<Path> earlier)
             throws IOException, InterruptedException {
         Path copy = part.resolve(file.path());
         for (Path backup : earlier) {

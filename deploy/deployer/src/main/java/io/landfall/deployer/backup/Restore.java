@@ -55,10 +55,10 @@ public final class Restore {
                     "there are data of Landfall already, and a backup is only restored where there are none;"
                             + " docs/backup.md says how to remove them");
         }
-        List<StoredFile> files = files(backup);
+        List<BackupFile> files = files(backup);
         Backup.Content content =
                 Json.read(Files.readAllBytes(backup.resolve(Backup.Content.NAME)), Backup.Content.class);
-        long bytes = files.stream().mapToLong(StoredFile::bytes).sum();
+        long bytes = files.stream().mapToLong(BackupFile::bytes).sum();
         if (files.size() != content.files() || bytes != content.bytes()) {
             throw Refusal.broken("the backup " + backup + " is not whole: it had " + content.files() + " files with "
                     + content.bytes() + " bytes, and has " + files.size() + " with " + bytes);
@@ -88,12 +88,12 @@ public final class Restore {
     }
 
     /** The files of a backup without its description. */
-    static List<StoredFile> files(Path backup) throws IOException {
-        List<StoredFile> files = new ArrayList<>();
+    static List<BackupFile> files(Path backup) throws IOException {
+        List<BackupFile> files = new ArrayList<>();
         try (Stream<Path> all = Files.walk(backup)) {
             for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
                 if (!file.equals(backup.resolve(Backup.Content.NAME))) {
-                    files.add(StoredFile.of(backup, file));
+                    files.add(BackupFile.of(backup, file));
                 }
             }
         }
@@ -101,7 +101,7 @@ public final class Restore {
     }
 
     /** The time is set last, so that a file with the right one is whole. */
-    private static long copy(Path backup, StoredFile file, WebHdfs part) throws IOException, InterruptedException {
+    private static long copy(Path backup, BackupFile file, WebHdfs part) throws IOException, InterruptedException {
         if (part.modified(file.path()).filter(file.modified()::equals).isPresent()) {
             return 0;
         }

@@ -22,11 +22,11 @@ final class Transfer {
     @FunctionalInterface
     interface Copy {
         /** Returns how many bytes had to be copied. */
-        long copy(StoredFile file) throws IOException, InterruptedException;
+        long copy(BackupFile file) throws IOException, InterruptedException;
     }
 
     /** Copies all files. Returns how many bytes had to be copied. */
-    static long all(List<StoredFile> files, Copy copy, Terminal terminal) throws IOException, InterruptedException {
+    static long all(List<BackupFile> files, Copy copy, Terminal terminal) throws IOException, InterruptedException {
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         try {
             CompletionService<Long> copies = new ExecutorCompletionService<>(threads);

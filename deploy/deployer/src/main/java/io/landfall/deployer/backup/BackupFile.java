@@ -12,11 +12,11 @@ import java.time.Instant;
  * @param bytes its length
  * @param modified when it was written
  */
-record StoredFile(String path, long bytes, Instant modified) {
+record BackupFile(String path, long bytes, Instant modified) {
 
     /** One of a backup. */
-    static StoredFile of(Path root, Path file) throws IOException {
-        return new StoredFile(
+    static BackupFile of(Path root, Path file) throws IOException {
+        return new BackupFile(
                 root.relativize(file).toString(),
                 Files.size(file),
                 Files.getLastModifiedTime(file).toInstant());
