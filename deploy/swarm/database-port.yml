@@ -2,4 +2,4 @@
 version: "3.8"
 services:
   database:
-    ports: [{target: 5432, published: ${LANDFALL_POSTGRES_PORT}, mode: host}]
+    ports: [{target: 5432, published: "${LANDFALL_POSTGRES_PORT}", mode: host}]

@@ -57,11 +57,10 @@ mounted LANDFALL_OUTBOX LANDFALL_OUTBOX_SENTINEL OUTBOX
 name_images
 
 # Configs can't change under their name, so that each has a hash of its content in it.
-hash_of() { sha256sum "$@" | sha256sum | cut -c1-12; }
+hash_of() { sha256sum <"$1" | sha256sum | cut -c1-12; }
 export HASH_CORE_SITE HASH_HDFS_SITE HASH_KAFKA HASH_ZOOKEEPER HASH_FLINK HASH_NGINX HASH_NGINX_SERVER
 HASH_CORE_SITE=$(hash_of "$here/config/core-site.xml")
 HASH_HDFS_SITE=$(hash_of "$here/config/hdfs-site.xml")
-HASH_KAFKA=$(hash_of "$here/config/server.properties")
 HASH_ZOOKEEPER=$(hash_of "$here/config/zoo.cfg")
 HASH_FLINK=$(hash_of "$here/config/flink.yaml")
 HASH_NGINX_SERVER=$(hash_of "$here/config/nginx-server.conf")
@@ -152,7 +151,7 @@ fi
 generated=$(mktemp -d)
 trap 'rm -rf "$generated"' EXIT
 
-# With a certificate, the web interfaces speak HTTPS only.
+# With a certificate, the web interfaces and PostgreSQL speak TLS only.
 export NGINX_FILE="$here/config/nginx.conf" web_scheme=http
 if [ -n "${LANDFALL_TLS_FILE:-}" ]; then
   export LANDFALL_TLS_FILE HASH_TLS CERTIFICATE_END
@@ -166,9 +165,33 @@ if [ -n "${LANDFALL_TLS_FILE:-}" ]; then
     -e 's#^http \{#&\n  ssl_certificate /run/secrets/tls;\n  ssl_certificate_key /run/secrets/tls;\n  error_page 497 =307 https://$http_host$request_uri;#' \
     "$here/config/nginx.conf" >"$NGINX_FILE"
   web_scheme=https
-  parts+=(proxy-tls)
+  parts+=(proxy-tls database-tls)
 fi
 HASH_NGINX=$(hash_of "$NGINX_FILE")
+
+# Kafka for programs on other machines.
+open_kafka() {
+  local file
+  [[ "$LANDFALL_KAFKA_ADDRESS" =~ ^[A-Za-z0-9.-]+:[0-9]+$ ]] ||
+    fail "LANDFALL_KAFKA_ADDRESS=$LANDFALL_KAFKA_ADDRESS must be the main host and a port, such as landfall.example.com:9094"
+  [ -n "${LANDFALL_TLS_FILE:-}" ] || fail "LANDFALL_KAFKA_ADDRESS needs a certificate: set LANDFALL_TLS_FILE"
+  grep -q 'BEGIN PRIVATE KEY' "$LANDFALL_TLS_FILE" ||
+    fail "Kafka needs the key in $LANDFALL_TLS_FILE as PKCS #8: replace it by what openssl pkey -in $LANDFALL_TLS_FILE prints"
+  export KAFKA_PORT=${LANDFALL_KAFKA_ADDRESS##*:} KAFKA_PASSWORD_FILE="$generated/kafka-password" HASH_KAFKA_PASSWORD=unknown
+  if [ -z "$dry" ]; then
+    file=$(password_file LANDFALL_KAFKA_PASSWORD_FILE deploy/kafka-password "Kafka's user client")
+    tr -d '\r\n' <"$file" >"$KAFKA_PASSWORD_FILE"
+    grep -qxE '[^"\]+' "$KAFKA_PASSWORD_FILE" || fail "$file must hold a password without quotes and backslashes"
+    HASH_KAFKA_PASSWORD=$(hash_of "$file")
+  fi
+  KAFKA_FILE="$generated/server.properties"
+  cat "$here/config/server.properties" "$here/config/server-external.properties" >"$KAFKA_FILE"
+  echo "advertised.listeners=PLAINTEXT://kafka:9092,SASL_SSL://$LANDFALL_KAFKA_ADDRESS" >>"$KAFKA_FILE"
+  parts+=(messaging-port)
+}
+export KAFKA_FILE="$here/config/server.properties"
+[ -z "${LANDFALL_KAFKA_ADDRESS:-}" ] || open_kafka
+HASH_KAFKA=$(hash_of "$KAFKA_FILE")
 
 datasets=$(from_root "${LANDFALL_DATASETS:-datasets}")
 reports=$(from_root "${LANDFALL_REPORTS:-reports}")

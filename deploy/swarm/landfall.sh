@@ -10,7 +10,7 @@ usage() {
 Usage: deploy/swarm/landfall.sh <verb> [options]
 
 Run on a host of the swarm. The verbs are those of ./landfall for a running system: status, apply, accept, contracts,
-fetch, reprocess, pause, resume, fail, verify, janitor, redeploy, rollback, rescale, savepoint, deployments, backup, sql. Every verb
+fetch, send, reprocess, pause, resume, fail, verify, janitor, redeploy, rollback, rescale, savepoint, deployments, backup, sql. Every verb
 has --help.
 
   deploy/swarm/landfall.sh status                     the job, each file by stage, and services with a problem

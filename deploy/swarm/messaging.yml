@@ -48,7 +48,7 @@ volumes:
 configs:
   kafka:
     name: landfall-kafka-${HASH_KAFKA}
-    file: config/server.properties
+    file: ${KAFKA_FILE}
   zookeeper:
     name: landfall-zookeeper-${HASH_ZOOKEEPER}
     file: config/zoo.cfg

@@ -5,6 +5,7 @@ import io.landfall.deployer.flink.FlinkRest;
 import io.landfall.deployer.flink.JobControl;
 import io.landfall.deployer.flink.StartException;
 import io.landfall.deployer.health.ServiceMonitor;
+import io.landfall.deployer.kafka.TopicPermissions;
 import io.landfall.deployer.kafka.Topics;
 import java.io.IOException;
 import java.net.URI;
@@ -77,6 +78,13 @@ public final class DeployerMain implements Callable<Integer> {
             paramLabel = "time",
             description = "When the certificate of the web interfaces expires, such as 2027-01-31T12:00:00Z.")
     private @Nullable Instant certificateEnd;
+
+    @Option(
+            names = "--kafka-user",
+            defaultValue = "${env:LANDFALL_KAFKA_USER}",
+            paramLabel = "name",
+            description = "An external user of the broker, who may use the topics with data.")
+    private @Nullable String kafkaUser;
 
     private String lastProblem = "";
 
@@ -152,19 +160,22 @@ public final class DeployerMain implements Callable<Integer> {
         return thread;
     }
 
-    /** Without one of its topics the job can't go on. */
+    /** Without one of its topics the job can't go on; a broker that lost its data has lost the permissions, too. */
     private void keepTopics() {
         try {
             while (true) {
-                Thread.sleep(BETWEEN_TOPICS.toMillis());
                 try {
                     List<String> made = Topics.create(kafka);
                     if (!made.isEmpty()) {
-                        LOG.warn("made topics again that somebody had deleted: {}", made);
+                        LOG.warn("created deleted topics again: {}", made);
+                    }
+                    if (kafkaUser != null) {
+                        TopicPermissions.grant(kafka, kafkaUser);
                     }
                 } catch (IOException e) {
-                    LOG.debug("Kafka does not answer", e); // which others notice
+                    LOG.warn("trying again in {} s: {}", BETWEEN_TOPICS.toSeconds(), e.getMessage());
                 }
+                Thread.sleep(BETWEEN_TOPICS.toMillis());
             }
         } catch (InterruptedException | org.apache.kafka.common.errors.InterruptException e) {
             Thread.currentThread().interrupt();

@@ -88,7 +88,11 @@ final class SendCommand implements Callable<Integer> {
         }
         Optional<AvroLines> encoder = avro == null ? Optional.empty() : Optional.of(register(avro));
         String broker = installation.connections().kafka();
-        Topics.create(broker, topic, partitions);
+        try {
+            Topics.create(broker, topic, partitions);
+        } catch (IOException e) {
+            throw Refusal.broken(e.getMessage() + "; nothing was sent, try again when Kafka runs");
+        }
         AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
         long sent = 0;
         try (BufferedReader lines = new BufferedReader(lines());
