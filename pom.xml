@@ -34,6 +34,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <surefire.jvm.options />
+    <!-- Most tests end before the optimising compiler has paid for its own work. -->
+    <test.jit.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseParallelGC</test.jit.options>
     <!-- A module sets it to false to get its runtime libraries in target/lib. -->
     <lib.skip>true</lib.skip>
 
@@ -577,7 +579,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${surefire.jvm.options}</argLine>
+            <argLine>${test.jit.options} ${surefire.jvm.options}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -586,7 +588,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${surefire.jvm.options}</argLine>
+            <argLine>${test.jit.options} ${surefire.jvm.options}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions>
