@@ -79,7 +79,8 @@ final class RowTables {
             for (Map.Entry<String, String> column : columns.entrySet()) {
                 String type = PostgresType.declaration(column.getValue());
                 String name = column.getKey();
-                if (known.containsKey(name) && !Objects.equals(known.get(name), type)) {
+                // Binary values in a column of another type would be misread without an error.
+                while (known.containsKey(name) && !Objects.equals(known.get(name), type)) {
                     name += "_" + type.replaceAll("[^a-z0-9]+", "_").replaceAll("_$", "");
                 }
                 if (!known.containsKey(name)) {

@@ -72,6 +72,19 @@ class BinaryCopyTest extends PublishedRowsFixture {
     }
 
     @Test
+    void putsNoValueIntoAColumnOfAnotherType() throws Exception {
+        FileRef first = file("a.csv", 1);
+        seal(first, rows(first, "'x' AS n, 0.5::DOUBLE AS n_bigint"));
+        round();
+        FileRef second = file("b.csv", 1);
+        seal(second, rows(second, "7::BIGINT AS n"));
+        round();
+
+        assertThat(read("SELECT n_bigint, n_bigint_bigint FROM landfall.wells_north ORDER BY _file"))
+                .containsExactly("0.5|null", "null|7");
+    }
+
+    @Test
     void failsIfReadingFailsAfterTheFirstRows() throws Exception {
         CopiedColumn failing =
                 new CopiedColumn("n", PostgresType.BIGINT, "if(range = 3000000, error('damaged'), range)");
