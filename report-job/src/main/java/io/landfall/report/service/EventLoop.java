@@ -148,7 +148,7 @@ public final class EventLoop {
             running.set(false);
             return false;
         } catch (ExecutionException e) {
-            if (ReportFailure.endsTheProcess(e.getCause())) {
+            if (ReportFailure.fatal(e.getCause()).isPresent()) {
                 throw new IllegalStateException("the report service must end", e.getCause());
             }
             LOG.error("skipped event {} because of an unexpected error", event.id(), e.getCause());

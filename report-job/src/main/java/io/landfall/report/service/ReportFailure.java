@@ -3,6 +3,7 @@ package io.landfall.report.service;
 import io.landfall.contract.text.UntrustedText;
 import java.io.IOException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -14,15 +15,17 @@ final class ReportFailure {
 
     private ReportFailure() {}
 
-    /** Whether the process must end: memory is short, the virtual machine is broken, or a library could not be loaded. */
-    static boolean endsTheProcess(@Nullable Throwable thrown) {
+    /** The error for which the process must end: memory is short, the virtual machine is broken, or a library could not be loaded. */
+    static Optional<Error> fatal(@Nullable Throwable thrown) {
+        if (thrown instanceof VirtualMachineError error && !(thrown instanceof StackOverflowError)) {
+            return Optional.of(error);
+        }
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            if (cause instanceof LinkageError
-                    || (cause instanceof VirtualMachineError && !(cause instanceof StackOverflowError))) {
-                return true;
+            if (cause instanceof LinkageError error) {
+                return Optional.of(error);
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     /** The reason, in one line for people. */

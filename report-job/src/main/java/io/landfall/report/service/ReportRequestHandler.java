@@ -2,7 +2,6 @@ package io.landfall.report.service;
 
 import io.landfall.contract.event.EventData.FileWithdrawn;
 import io.landfall.contract.event.EventData.Outcome;
-import io.landfall.contract.event.EventData.ReportFailed;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
@@ -124,9 +123,7 @@ public final class ReportRequestHandler {
         if (answer.isEmpty() || !send(answer.get())) {
             return false;
         }
-        if (answer.get().stream().noneMatch(each -> each.data() instanceof ReportFailed)) {
-            state.works("reports are made again");
-        }
+        state.works("reports are made again");
         return true;
     }
 
@@ -201,8 +198,9 @@ public final class ReportRequestHandler {
             try {
                 return Optional.of(ReportEvents.to(run(request), clock.instant()));
             } catch (Throwable e) { // Spark throws checked exceptions that it doesn't declare
-                if (ReportFailure.endsTheProcess(e)) {
-                    throw new IllegalStateException(e);
+                Optional<Error> fatal = ReportFailure.fatal(e);
+                if (fatal.isPresent()) {
+                    throw fatal.get();
                 }
                 reason = ReportFailure.reason(e);
                 LOG.error("the report for {} of {} failed", request.scope(), request.dataset(), e);

@@ -134,8 +134,8 @@ class ReportRequestHandlerTest {
                         ServiceState.FAILING,
                         "report-climate-daily-begin-end-c-4-failed",
                         "c-4-result",
-                        "climate-summary-0123456789abcdef-g1-ready",
-                        ServiceState.RUNNING);
+                        ServiceState.RUNNING,
+                        "climate-summary-0123456789abcdef-g1-ready");
         assertThat(sent.events.get(2).data()).isInstanceOfSatisfying(CommandResult.class, result -> {
             assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
             assertThat(result.message())
@@ -166,6 +166,16 @@ class ReportRequestHandlerTest {
         assertThatThrownBy(() -> desk(reports, DATASETS).serve(SampleEvents.sealed(SampleEvents.FILE), attempts))
                 .isInstanceOf(OutOfMemoryError.class);
         assertThat(attempts.last().interrupted().failed()).isEqualTo(1);
+    }
+
+    @Test
+    void endsWhenALibraryCouldNotBeLoaded() {
+        Reports reports = request -> {
+            throw new SparkException("Job aborted", new NoClassDefFoundError("org.xerial.snappy.Snappy"));
+        };
+
+        assertThatThrownBy(() -> desk(reports, DATASETS).serve(SampleEvents.sealed(SampleEvents.FILE), attempts))
+                .isInstanceOf(NoClassDefFoundError.class);
     }
 
     @Test
