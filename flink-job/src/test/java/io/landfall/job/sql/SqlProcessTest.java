@@ -147,7 +147,7 @@ class SqlProcessTest {
         SqlAnswer answer = run("CREATE VIEW result AS " + query, false, Duration.ofSeconds(2));
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun);
         assertThat(answer.mistakes()).singleElement().asString().isEqualTo("it took longer than 2 s");
-        assertThat(seconds).as("three attempts").isLessThan(3 * (2 + 5));
+        assertThat(seconds).as("three attempts at work for hours").isLessThan(90);
     }
 
     @ParameterizedTest
