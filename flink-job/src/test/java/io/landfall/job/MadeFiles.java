@@ -98,6 +98,10 @@ final class MadeFiles {
         files.put(
                 "odd-large.csv.gz",
                 new Made(PackedBytes.gzip(bytes(large.toString())), Status.SEALED, "", 400_000, 0, 2_800_000));
-        files.put("odd имя\tс \"кавычками\".csv", new Made(bytes(HEADER + "ж,3\n"), Status.SEALED, "", 1, 0, 3));
+        for (int i = 0; i < 10; i++) { // enough that some share a unit, wherever a scan divides them
+            files.put(
+                    "odd имя\tс \"кавычками\"-" + i + ".csv",
+                    new Made(bytes(HEADER + "ж," + i + "\n"), Status.SEALED, "", 1, 0, i));
+        }
     }
 }

@@ -6,7 +6,6 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.hdfs.DFSTestUtil;
 import org.apache.hadoop.hdfs.MiniDFSCluster;
-import org.apache.hadoop.hdfs.server.namenode.NameNodeRpcServer;
 
 /** A NameNode and a DataNode on loopback, for tests of this module. */
 public final class RealHdfs implements AutoCloseable {
@@ -40,12 +39,6 @@ public final class RealHdfs implements AutoCloseable {
     /** Destroys the bytes of a file's first block on the DataNode. */
     public void corrupt(String below) throws IOException {
         cluster.corruptBlockOnDataNodes(DFSTestUtil.getFirstBlock(files(), new Path(root() + "/" + below)));
-    }
-
-    /** Calls that the NameNode has answered so far. */
-    public long operations() {
-        NameNodeRpcServer server = (NameNodeRpcServer) cluster.getNameNode().getRpcServer();
-        return server.getClientRpcServer().getRpcMetrics().getProcessingSampleCount();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
@@ -29,6 +30,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,32 +135,35 @@ class SmallFilesTest {
     void judgesEachFileOfAUnitForItself() throws Exception {
         Map<String, Made> files = MadeFiles.files(490, "a");
         MadeFiles.addOddOnes(files);
-        long operations = hdfs.operations();
-        Instant begun = Instant.now();
         drop("many", files);
-        awaitEvents("many", files);
-        System.out.printf(
-                "%d files in %d ms, %.2f NameNode operations a file%n",
-                files.size(),
-                Duration.between(begun, Instant.now()).toMillis(),
-                (hdfs.operations() - operations) / (double) files.size());
         awaitEntries("many", files);
+        // A scan or a checkpoint can put the two files with one content into two units, and either may land first.
+        List<String> twins = new ArrayList<>(List.of("a-0000.csv", "odd-same.csv"));
+        if (entry("many", twins.get(0), 1).status() == Status.DUPLICATE) {
+            files.put(twins.get(0), files.put(twins.get(1), MadeFiles.made(files, twins.get(0))));
+            Collections.reverse(twins);
+        }
         check("many", files);
-        LedgerEntry same = entry("many", "odd-same.csv", 1);
-        assertThat(same.duplicateOf()).contains(ref("many", "a-0000.csv", 1).key());
+        awaitEvents("many", files);
+        assertThat(entry("many", twins.get(1), 1).duplicateOf())
+                .contains(ref("many", twins.get(0), 1).key());
         assertThat(entry("many", "odd-rows.csv", 1).failure().orElseThrow().message())
                 .contains("2 of 4 rows (50 %) are bad", "line 4: ", "line 5: ");
         assertThat(entry("many", "odd-rows.csv", 1).parts(Part.Kind.HELD)).hasSize(1);
-        LedgerEntry some = entry("many", "a-0007.csv", 1);
-        Path tar = copy(some.raw().orElseThrow().path());
-        assertThat(run("tar", "tf", tar.toString()))
-                .contains("names.tsv", some.file().key() + "/original");
-        assertThat(run("tar", "xOf", tar.toString(), some.file().key() + "/original"))
-                .isEqualTo(new String(MadeFiles.made(files, "a-0007.csv").content(), StandardCharsets.UTF_8));
-        LedgerEntry odd = entry("many", "odd имя\tс \"кавычками\".csv", 1);
-        Path oddTar = copy(odd.raw().orElseThrow().path());
-        assertThat(run("tar", "xOf", oddTar.toString(), "names.tsv"))
-                .contains(odd.file().key() + "/original\t\"odd имя\\tс \\\"кавычками\\\".csv\"");
+
+        LedgerEntry odd = firstGenerations("many").values().stream()
+                .filter(entry -> entry.file().name().startsWith("odd имя") && UnitRef.isOfMany(entry.unit()))
+                .findAny()
+                .orElseThrow();
+        String name = odd.file().name();
+        String original = odd.file().key() + "/original";
+        String tar = copy(odd.raw().orElseThrow().path()).toString();
+        assertThat(run("tar", "tf", tar)).contains("names.tsv", original);
+        assertThat(run("tar", "xOf", tar, original))
+                .isEqualTo(new String(MadeFiles.made(files, name).content(), StandardCharsets.UTF_8));
+        assertThat(run("tar", "xOf", tar, "names.tsv"))
+                .contains(
+                        original + "\t\"odd имя\\tс \\\"кавычками\\\"" + name.substring(name.lastIndexOf('-')) + "\"");
     }
 
     @Test
@@ -231,7 +236,8 @@ class SmallFilesTest {
             for (FileStatus day : hdfs.files().listStatus(raw)) {
                 for (FileStatus unit : hdfs.files().listStatus(day.getPath())) {
                     for (FileStatus kept : hdfs.files().listStatus(unit.getPath())) {
-                        if (kept.getPath().getName().endsWith(missing.equals("archive") ? ".tar" : "manifest.json")) {
+                        // A file that settled alone has its copy in no tar.
+                        if (kept.getPath().getName().equals("manifest.json") == missing.equals("manifest")) {
                             hdfs.files().delete(kept.getPath(), false);
                         }
                     }
@@ -421,7 +427,10 @@ class SmallFilesTest {
                 wanted.add(key + "-landed");
             }
         });
-        await("all events", () -> ids().containsAll(wanted));
+        awaitNone("missing events", () -> {
+            wanted.removeAll(ids());
+            return wanted;
+        });
         Set<String> others = ids();
         files.forEach((name, made) -> assertThat(others)
                 .doesNotContain(
