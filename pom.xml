@@ -36,6 +36,8 @@
     <surefire.jvm.options />
     <!-- Most tests end before the optimising compiler has paid for its own work. -->
     <test.jit.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseParallelGC</test.jit.options>
+    <!-- For the processes that integration tests start: most of their work is their own start (decision 046). -->
+    <test.process.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.process.options>
     <!-- A module sets it to false to get its runtime libraries in target/lib. -->
     <lib.skip>true</lib.skip>
 
@@ -589,6 +591,9 @@
           <version>3.5.4</version>
           <configuration>
             <argLine>${test.jit.options} ${surefire.jvm.options}</argLine>
+            <systemPropertyVariables>
+              <landfall.process.options>${test.process.options}</landfall.process.options>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions>

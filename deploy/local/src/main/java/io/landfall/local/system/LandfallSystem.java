@@ -361,6 +361,7 @@ public final class LandfallSystem {
                 quoted("-Djava.io.tmpdir=" + ProcessSpec.temporary(defaults.folder("collect"))),
                 quoted("-Dlog4j2.configurationFile=" + home.logPattern()),
                 "-Dlandfall.log.level=warn"));
+        options.addAll(ProcessDefaults.EXTRA);
         options.addAll(Files.readAllLines(home.jdkOpenings("flink")));
         options.add("-cp " + quoted(home.lib("flink") + "/*:" + home.jobJar()));
         Files.createDirectories(windowJob().getParent());

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** What all processes of the local run have in common. */
 final class ProcessDefaults {
@@ -17,6 +18,12 @@ final class ProcessDefaults {
 
     /** For small processes that all bytes pass through: only optimised code has the processor's instructions for checksums. */
     static final List<String> COPIER = optimising("-XX:+UseSerialGC");
+
+    /** Further options for every process. The build sets them for integration tests. */
+    static final List<String> EXTRA = Pattern.compile("\\s+")
+            .splitAsStream(System.getProperty("landfall.process.options", ""))
+            .filter(option -> !option.isEmpty())
+            .toList();
 
     private static final List<String> INHERITED = List.of("PATH", "HOME", "USER", "TZ", "TMPDIR");
 
@@ -54,6 +61,7 @@ final class ProcessDefaults {
         return ProcessSpec.named(name, title)
                 .folder(folder(name))
                 .environment(inherited())
+                .jvm(EXTRA)
                 .jvm(
                         "-XX:+ExitOnOutOfMemoryError",
                         "-Dfile.encoding=UTF-8",
