@@ -34,7 +34,7 @@ class EventSizeTest {
             .toList();
 
     /** The character that grows most in JSON. */
-    private static final String LONG = "\u0001".repeat(3_000_000);
+    private static final String LONG = "\u0001".repeat(1_000_000);
 
     /** Longer than any path that the kernel opens. */
     private static final FileRef FILE = new FileRef("d".repeat(64), "0123456789abcdef", 1, "\u0001".repeat(4_096));

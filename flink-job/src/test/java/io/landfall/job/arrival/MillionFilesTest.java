@@ -19,6 +19,11 @@ class MillionFilesTest {
     private final ManyFiles inbox = new ManyFiles();
     private final MovableClock clock = new MovableClock();
 
+    /** Without a format string, which would take longer than the scan. */
+    private static String name(int file) {
+        return "station-42-recording-" + (FILES + file) + ".csv";
+    }
+
     /** Lists files but can't open them. */
     private static final class ManyFiles implements Inbox {
         private int listings;
@@ -36,7 +41,7 @@ class MillionFilesTest {
             }
             listings++;
             for (int i = 0; i < FILES; i++) {
-                visitor.file(new Entry("station-42-recording-%07d.csv".formatted(i), i, 1_700_000_000 + i, i));
+                visitor.file(new Entry(name(i), i, 1_700_000_000 + i, i));
             }
         }
 
@@ -93,7 +98,7 @@ class MillionFilesTest {
         InboxWatch watch = watch(memory);
         watch.scan();
         for (int i = 0; i < FILES; i++) {
-            FileKey key = FileKey.of("station-42-recording-%07d.csv".formatted(i));
+            FileKey key = FileKey.of(name(i));
             memory.put("d", key, KnownFileState.withState(memory.get("d", key), KnownFileState.REPORTED));
         }
         long heap = usedHeap() - before;
