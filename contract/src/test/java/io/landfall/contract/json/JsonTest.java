@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonTest {
 
@@ -54,6 +56,38 @@ class JsonTest {
         assertThat(Json.read(Json.bytes(sample), Sample.class)).isEqualTo(sample);
         assertThat(Json.read(newer.getBytes(StandardCharsets.UTF_8), Sample.class))
                 .isEqualTo(sample);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2026-01-02T03:04:05Z",
+                "2026-11-12T13:14:15.6Z",
+                "2024-02-29T23:59:59.001Z",
+                "1969-12-31T23:59:59.000120Z",
+                "0000-01-01T00:00:00.123456789Z",
+                "2026-01-02T03:04:05.Z",
+                "2016-12-31T23:59:60Z",
+                "2026-01-02T24:00:00Z",
+                "2026-01-02T03:04:05+03:00",
+                "+10000-01-02T03:04:05Z"
+            })
+    void readsInstantsAsTheJdkDoes(String text) {
+        assertThat(Json.read(Json.bytes(text), Instant.class)).isEqualTo(Instant.parse(text));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2026-02-30T03:04:05Z",
+                "2026-01-02T03:04:0xZ",
+                "2026-01-02T03:04:05",
+                "2026-01-02 03:04:05Z",
+                "2026-01-02T03:04:05.1234567890Z",
+                "Z"
+            })
+    void refusesWhatIsNoInstant(String text) {
+        assertThatThrownBy(() -> Json.read(Json.bytes(text), Instant.class)).isInstanceOf(UncheckedIOException.class);
     }
 
     @Test

@@ -99,6 +99,17 @@ public record Manifest(
         return manifest.with(files);
     }
 
+    /**
+     * The number of splits in what {@link #bytes} wrote. It skips the files, which may be thousands.
+     *
+     * @throws java.io.UncheckedIOException if it is damaged
+     */
+    public static int countSplits(byte[] json) {
+        return Json.read(json, OnlySplits.class).splits().size();
+    }
+
+    private record OnlySplits(List<Split> splits) {}
+
     private Manifest with(List<LandedFile> other) {
         return new Manifest(unit, date, contractVersion, contractSha256, landedAt, other, splits, sql);
     }

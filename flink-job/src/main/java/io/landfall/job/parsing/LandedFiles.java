@@ -118,8 +118,7 @@ final class LandedFiles {
         String path = "";
         try {
             path = Json.read(json.get(), QueuePointer.class).manifest();
-            return Optional.of(
-                    new QueuedUnit(pointer.unit(), path, manifest(path).splits().size()));
+            return Optional.of(new QueuedUnit(pointer.unit(), path, Manifest.countSplits(hdfs.readExisting(path))));
         } catch (IOException | RuntimeException e) {
             LostFile.failure(STAGE, e);
             return Optional.of(new QueuedUnit(pointer.unit(), path, 1));
