@@ -22,7 +22,9 @@ import java.time.Instant;
 public final class Json {
     private static final ObjectMapper MAPPER = JsonMapper.builder()
             .addModule(new JavaTimeModule())
-            .addModule(new SimpleModule("instants").addDeserializer(Instant.class, new UtcInstantDeserializer()))
+            .addModule(new SimpleModule("instants")
+                    .addDeserializer(Instant.class, new UtcInstantDeserializer())
+                    .addSerializer(Instant.class, new UtcInstantSerializer()))
             .addModule(new Jdk8Module())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
             .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)

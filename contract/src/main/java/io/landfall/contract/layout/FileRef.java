@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param name path below {@code inbox/<dataset>/}, with {@code /}; untrusted text, for people only
  */
 public record FileRef(String dataset, String fileId, int generation, String name) {
-    private static final Pattern DATASET = Pattern.compile("[a-z][a-z0-9-]{0,63}");
+    private static final int LONGEST_DATASET = 64;
     private static final int ID_DIGITS = 16;
 
     /** Begins the names of inputs that an API answered with. */
@@ -39,7 +39,7 @@ public record FileRef(String dataset, String fileId, int generation, String name
     }
 
     /** Made for each event of each file: a loop costs less than a regular expression. */
-    private static boolean isId(String text) {
+    static boolean isId(String text) {
         boolean hex = text.length() == ID_DIGITS;
         for (int i = 0; hex && i < ID_DIGITS; i++) {
             char c = text.charAt(i);
@@ -49,8 +49,13 @@ public record FileRef(String dataset, String fileId, int generation, String name
     }
 
     static void checkDataset(String dataset) {
-        if (!DATASET.matcher(dataset).matches()) {
-            throw new IllegalArgumentException("dataset name " + dataset + " must match " + DATASET);
+        boolean fits = !dataset.isEmpty() && dataset.length() <= LONGEST_DATASET;
+        for (int i = 0; fits && i < dataset.length(); i++) {
+            char c = dataset.charAt(i);
+            fits = (c >= 'a' && c <= 'z') || (i > 0 && (c == '-' || (c >= '0' && c <= '9')));
+        }
+        if (!fits) {
+            throw new IllegalArgumentException("dataset name " + dataset + " must match [a-z][a-z0-9-]{0,63}");
         }
     }
 

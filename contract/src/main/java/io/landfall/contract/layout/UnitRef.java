@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
  */
 public record UnitRef(String dataset, String id) {
     private static final Pattern ONE = Pattern.compile("[0-9a-f]{16}-g[1-9]\\d{0,8}");
-    private static final Pattern MANY = Pattern.compile("u[0-9a-f]{16}");
     private static final int FILE_ID_DIGITS = 16;
 
     /** Checks that the names are ours, so that they may stand in paths. */
@@ -34,7 +33,7 @@ public record UnitRef(String dataset, String id) {
 
     /** Whether a text has the form of the id of a unit of many files. */
     public static boolean isOfMany(String text) {
-        return MANY.matcher(text).matches();
+        return text.startsWith("u") && FileRef.isId(text.substring(1));
     }
 
     /** Whether it was made for many files. */

@@ -62,6 +62,10 @@ class JsonTest {
     @ValueSource(
             strings = {
                 "2026-01-02T03:04:05Z",
+                "1970-01-01T00:00:00Z",
+                "2026-01-02T03:04:00.000000001Z",
+                "2026-01-02T03:04:05.000120Z",
+                "9999-12-31T23:59:59.999Z",
                 "2026-11-12T13:14:15.6Z",
                 "2024-02-29T23:59:59.001Z",
                 "1969-12-31T23:59:59.000120Z",
@@ -72,8 +76,11 @@ class JsonTest {
                 "2026-01-02T03:04:05+03:00",
                 "+10000-01-02T03:04:05Z"
             })
-    void readsInstantsAsTheJdkDoes(String text) {
-        assertThat(Json.read(Json.bytes(text), Instant.class)).isEqualTo(Instant.parse(text));
+    void readsAndWritesInstantsAsTheJdkDoes(String text) {
+        Instant instant = Instant.parse(text);
+
+        assertThat(Json.read(Json.bytes(text), Instant.class)).isEqualTo(instant);
+        assertThat(Json.bytes(instant)).isEqualTo(Json.bytes(instant.toString()));
     }
 
     @ParameterizedTest

@@ -54,7 +54,7 @@ class LayoutTest {
 
     @Test
     void refusesIdsThatCouldLeaveTheirFolder() {
-        for (String dataset : List.of("", "..", "a/b", "A", "1a", "a".repeat(65), "a\n")) {
+        for (String dataset : List.of("", "..", "a/b", "A", "1a", "-a", "aя", "a".repeat(65), "a\n")) {
             assertThatThrownBy(() -> new FileRef(dataset, "0123456789abcdef", 1, "x"))
                     .isInstanceOf(IllegalArgumentException.class);
         }
