@@ -74,20 +74,23 @@ final class SqlWork {
     private static void work(Path folder) {
         try {
             SqlRequest request = Json.read(Files.readAllBytes(folder.resolve(SqlProcess.REQUEST)), SqlRequest.class);
-            SqlAnswer answer;
-            try {
-                answer = new SqlWork(folder, request).answer();
-            } catch (SqlMistakeException e) {
-                answer = SqlAnswer.of(e.mistake());
-            } catch (SQLException e) {
-                answer = SqlAnswer.of(Mistake.general(SqlEngine.message(e)));
-            }
             Path whole = folder.resolve(SqlProcess.ANSWER + ".part");
-            Files.write(whole, Json.bytes(answer));
+            Files.write(whole, Json.bytes(answer(folder, request)));
             Files.move(whole, folder.resolve(SqlProcess.ANSWER));
             Runtime.getRuntime().halt(0); // nothing is left to be closed
         } catch (IOException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** Carries out a request in this process, which nothing protects from SQL that means harm. */
+    static SqlAnswer answer(Path folder, SqlRequest request) throws IOException {
+        try {
+            return new SqlWork(folder, request).answer();
+        } catch (SqlMistakeException e) {
+            return SqlAnswer.of(e.mistake());
+        } catch (SQLException e) {
+            return SqlAnswer.of(Mistake.general(SqlEngine.message(e)));
         }
     }
 

@@ -52,28 +52,32 @@ class SqlProcessTest {
         }
     }
 
-    private SqlAnswer run(String sql, boolean isCheck, Duration time, String... tables) throws Exception {
-        return run(new ContractSql(sql, List.of(tables)), isCheck, time);
+    /** In a process of its own, with its limits. */
+    private SqlAnswer run(String sql, Duration time) throws Exception {
+        try (SqlProcess process = new SqlProcess(MEMORY, time)) {
+            return process.run(folder, request(new ContractSql(sql, List.of()), false));
+        }
     }
 
-    private SqlAnswer run(ContractSql sql, boolean isCheck, Duration time) throws Exception {
+    /** Without the start of a process, which takes ten times as long as harmless SQL. */
+    private SqlAnswer answer(String sql, boolean isCheck) throws Exception {
+        return SqlWork.answer(folder, request(new ContractSql(sql, List.of()), isCheck));
+    }
+
+    private SqlRequest request(ContractSql sql, boolean isCheck) throws Exception {
         Files.copy(rows, Files.createDirectories(folder.resolve(SqlProcess.IN)).resolve("0.parquet"));
         FileRef file = new FileRef("wells", "0123456789abcdef", 1, "may.csv");
-        try (SqlProcess process = new SqlProcess(MEMORY, time)) {
-            return process.run(
-                    folder,
-                    new SqlRequest(
-                            sql,
-                            List.of("0.parquet"),
-                            false,
-                            file,
-                            List.of(1L, 500L),
-                            1_000,
-                            Map.of("plan.site", "A"),
-                            Map.of(),
-                            MEMORY,
-                            isCheck));
-        }
+        return new SqlRequest(
+                sql,
+                List.of("0.parquet"),
+                false,
+                file,
+                List.of(1L, 500L),
+                1_000,
+                Map.of("plan.site", "A"),
+                Map.of(),
+                MEMORY,
+                isCheck);
     }
 
     @ParameterizedTest
@@ -97,14 +101,14 @@ class SqlProcessTest {
                 "CREATE VIEW result AS SELECT *, [1] AS list FROM input | the column list has the type INTEGER[], which",
             })
     void findsMistakesWithTheirPlace(String sql, String expected) throws Exception {
-        SqlAnswer answer = run(sql, true, Duration.ofMinutes(1));
+        SqlAnswer answer = answer(sql, true);
         assertThat(answer.mistakes()).singleElement().asString().startsWith(expected);
     }
 
     @Test
     void countsLinesAndLettersAsPeopleDo() throws Exception {
         String sql = "-- Вода\n\nCREATE VIEW result AS\nSELECT *, 'вода', watre FROM input";
-        assertThat(run(sql, true, Duration.ofMinutes(1)).mistakes())
+        assertThat(answer(sql, true).mistakes())
                 .singleElement()
                 .asString()
                 .startsWith("line 4, column 19: Referenced column");
@@ -131,7 +135,7 @@ class SqlProcessTest {
                 "CREATE VIEW rejected AS SELECT _row, 'row ' || _row AS rule, '' AS message FROM input"
             })
     void refusesWhatReachesOutOrTakesTooMuch(String sql) throws Exception {
-        SqlAnswer answer = run(sql.replace("FOLDER", shared.toString()), false, Duration.ofMinutes(1));
+        SqlAnswer answer = run(sql.replace("FOLDER", shared.toString()), Duration.ofMinutes(1));
         assertThat(answer.mistakes()).hasSize(1);
         assertThat(shared.resolve("evil")).doesNotExist();
     }
@@ -144,7 +148,7 @@ class SqlProcessTest {
             })
     void endsWhatTakesTooLong(String query) throws Exception {
         long begun = System.nanoTime();
-        SqlAnswer answer = run("CREATE VIEW result AS " + query, false, Duration.ofSeconds(2));
+        SqlAnswer answer = run("CREATE VIEW result AS " + query, Duration.ofSeconds(2));
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun);
         assertThat(answer.mistakes()).singleElement().asString().isEqualTo("it took longer than 2 s");
         assertThat(seconds).as("three attempts at work for hours").isLessThan(90);
@@ -159,23 +163,18 @@ class SqlProcessTest {
             CREATE MACRO bitstring_agg(a, b, c) AS NULL; CREATE VIEW result AS FROM input UNION ALL FROM input | 1 twice
             """)
     void refusesRowsThatTheFileDoesNotHave(String sql, String row) throws Exception {
-        assertThat(run(sql, false, Duration.ofMinutes(1)).mistakes())
-                .singleElement()
-                .asString()
-                .startsWith("it gives row " + row);
+        assertThat(answer(sql, false).mistakes()).singleElement().asString().startsWith("it gives row " + row);
     }
 
     @Test
     void takesManyLongTextsButNoneThatFillsTheMemoryOfAReader() throws Exception {
         String texts =
                 "CREATE VIEW result AS SELECT *, repeat(md5(_row::VARCHAR), %d) AS text FROM input WHERE _row <= %d";
-        assertThat(run(texts.formatted(1_000, 1_000), false, Duration.ofMinutes(1))
-                        .mistakes())
+        assertThat(run(texts.formatted(1_000, 1_000), Duration.ofMinutes(1)).mistakes())
                 .isEmpty();
         Files.delete(folder.resolve(SqlProcess.IN).resolve("0.parquet"));
         Files.delete(folder.resolve(SqlProcess.ANSWER));
-        assertThat(run(texts.formatted(1_000_000, 1), false, Duration.ofMinutes(1))
-                        .mistakes())
+        assertThat(run(texts.formatted(1_000_000, 1), Duration.ofMinutes(1)).mistakes())
                 .singleElement()
                 .asString()
                 .isEqualTo("it makes a text of more than 16 MB");
@@ -201,7 +200,7 @@ class SqlProcessTest {
                 List.of(),
                 List.of(new Computed("water", term, new Place("term", 3, 4))),
                 List.of(new Check("sum", "rows", query, demand, new Place("query", 5, 6))));
-        SqlAnswer answer = run(sql, false, Duration.ofMinutes(1));
+        SqlAnswer answer = SqlWork.answer(folder, request(sql, false));
         assertThat(answer.problems()).isEmpty();
         if (mistake == null) {
             assertThat(answer.mistakes()).isEmpty();
@@ -213,9 +212,15 @@ class SqlProcessTest {
     @Test
     void computesRowsOfALargeFileSideBySide() throws Exception {
         int each = ROWS_OF_A_LARGE_PART;
-        SqlAnswer answer = runOverThreeParts(
+        SqlRequest request = overThreeParts(
                 "CREATE VIEW result AS SELECT *, a + b AS sum FROM input WHERE a <> 7; CREATE VIEW rejected AS"
                         + " SELECT _row, 'x' AS rule, parameter('p') AS message FROM result WHERE sum = 9");
+        SqlAnswer answer;
+        try (SqlProcess process = new SqlProcess(request.memory(), Duration.ofMinutes(2))) {
+            process.prepare();
+            answer = process.run(folder, request);
+        }
+        assertThat(answer.mistakes()).isEmpty();
         long good = each / 1_000 * 998L;
         assertThat(answer.stored())
                 .containsExactly(
@@ -241,9 +246,11 @@ class SqlProcessTest {
                     SELECT * FROM input UNION ALL SELECT * FROM input WHERE a > 2000    | a,b,c,d,e,f,_file_id,_generation,_row
                     """)
     void writesOnlyWhatIsNew(String result, String written) throws Exception {
-        SqlAnswer answer = runOverThreeParts("CREATE MACRO max(a, b) AS a; CREATE VIEW result AS " + result
+        SqlRequest request = overThreeParts("CREATE MACRO max(a, b) AS a; CREATE VIEW result AS " + result
                 + "; CREATE VIEW rejected AS SELECT _row, 'x' AS rule, '' AS message FROM input"
                 + " WHERE _row = 1300000");
+        SqlAnswer answer = SqlWork.answer(folder, request);
+        assertThat(answer.mistakes()).isEmpty();
         if (written.contains("_same")) {
             assertThat(answer.stored()).extracting(Stored::index).containsExactly(0, 2, 4);
             assertThat(answer.stored().get(0).columns())
@@ -294,13 +301,13 @@ class SqlProcessTest {
         }
     }
 
-    private SqlAnswer runOverThreeParts(String sql) throws Exception {
+    private SqlRequest overThreeParts(String sql) throws Exception {
         Path in = Files.createDirectories(folder.resolve(SqlProcess.IN));
         for (int part = 0; part < 3; part++) {
             Files.createLink(in.resolve(part + ".parquet"), largePart(part));
         }
         int each = ROWS_OF_A_LARGE_PART;
-        SqlRequest request = new SqlRequest(
+        return new SqlRequest(
                 new ContractSql(sql, List.of()),
                 List.of("0.parquet", "1.parquet", "2.parquet"),
                 false,
@@ -311,12 +318,6 @@ class SqlProcessTest {
                 Map.of(),
                 1L << 30,
                 false);
-        try (SqlProcess process = new SqlProcess(1L << 30, Duration.ofMinutes(2))) {
-            process.prepare();
-            SqlAnswer answer = process.run(folder, request);
-            assertThat(answer.mistakes()).isEmpty();
-            return answer;
-        }
     }
 
     @Test
@@ -332,7 +333,6 @@ class SqlProcessTest {
         SqlAnswer answer = run(
                 "CREATE VIEW result AS SELECT * FROM input WHERE _row > 10;"
                         + " CREATE VIEW rejected AS SELECT _row, 'x' AS rule, '' AS message FROM input WHERE _row >= 999",
-                false,
                 Duration.ofMinutes(1));
         assertThat(answer.stored()).containsExactly(new Stored(0, List.of(), List.of(489L, 499L)));
     }
@@ -342,14 +342,13 @@ class SqlProcessTest {
         String nested = IntStream.range(0, 450).mapToObj(i -> "(").collect(Collectors.joining());
         String sql =
                 "CREATE VIEW result AS SELECT _row, " + nested + "water" + " + 1)".repeat(450) + " AS w FROM input";
-        assertThat(run(sql, false, Duration.ofMinutes(1)).mistakes()).isEmpty();
+        assertThat(run(sql, Duration.ofMinutes(1)).mistakes()).isEmpty();
     }
 
     @Test
     void knowsTheValuesOfCompanions() throws Exception {
         SqlAnswer answer = run(
                 "CREATE VIEW checks AS SELECT parameter('plan.site') = 'A' AS \"of A\", parameter('x') IS NULL AS none",
-                false,
                 Duration.ofMinutes(1));
         assertThat(answer.problems()).containsExactly("of A", "none");
     }
