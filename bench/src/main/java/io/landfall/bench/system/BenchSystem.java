@@ -49,7 +49,6 @@ final class BenchSystem {
     /** The NameNode counts calls anew each second; older counts would miss the last ones. */
     private static final Duration METRICS_AGE = Duration.ofMillis(2_500);
 
-    private static final Duration TO_END = Duration.ofSeconds(10);
     private static final Duration TO_DELETE = Duration.ofSeconds(60);
 
     private final LandfallSystem system;
@@ -201,11 +200,7 @@ final class BenchSystem {
         for (String name : Stream.of(PROCESSES, PUBLISHER, REPORTS, COLLECTOR)
                 .flatMap(List::stream)
                 .toList()) {
-            Optional<RunningProcess> process = system.table().find(name);
-            if (process.isPresent()) {
-                // PostgreSQL would go on writing for a moment after its process was killed
-                process.get().end(!name.equals(LandfallSystem.DATABASE), TO_END);
-            }
+            system.table().discard(name);
         }
     }
 }

@@ -11,7 +11,6 @@ import io.landfall.deployer.flink.StartException;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.process.FreePorts;
 import io.landfall.local.process.ProcessSpec;
-import io.landfall.local.process.RunningProcess;
 import io.landfall.local.system.Home;
 import io.landfall.local.system.LandfallSystem;
 import io.landfall.local.system.Launcher;
@@ -34,7 +33,6 @@ import java.util.stream.Stream;
  */
 final class ChaosSystem {
     private static final List<String> CLUSTER = List.of("kafka", "namenode", "datanode", "jobmanager", "taskmanager");
-    private static final Duration TO_END = Duration.ofSeconds(10);
 
     /** Small ranges, so that files of a few thousand rows have several; short waits, so that much happens. */
     private static final Map<Setting, String> SETTINGS = Map.of(
@@ -163,10 +161,7 @@ final class ChaosSystem {
     static int endAll(LandfallSystem system) throws IOException, InterruptedException {
         int ended = 0;
         for (ProcessSpec spec : system.everyProcess()) {
-            Optional<RunningProcess> process = system.table().find(spec.name());
-            if (process.isPresent()) {
-                // PostgreSQL would go on writing for a moment after its process was killed
-                process.get().end(!spec.name().equals(LandfallSystem.DATABASE), TO_END);
+            if (system.table().discard(spec.name())) {
                 ended++;
             }
         }

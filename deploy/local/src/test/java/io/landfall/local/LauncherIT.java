@@ -1,5 +1,6 @@
 package io.landfall.local;
 
+import static io.landfall.local.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.chat.ChatServer;
@@ -16,8 +17,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -28,8 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 class LauncherIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
-
-    private static final Duration TO_SEAL = Duration.ofMinutes(5);
 
     @Test
     void bringsEverythingUpAndDownAndKeepsTheDataWhichABackupBringsBack() throws Exception {
@@ -111,15 +108,11 @@ class LauncherIT {
         Path inbox = cluster.system().settings().path(Setting.INBOX).resolve(file.getName(file.getNameCount() - 2));
         Files.createDirectories(inbox);
         Files.copy(file, inbox.resolve(file.getFileName()));
-        Instant deadline = Instant.now().plus(TO_SEAL);
-        while (true) {
-            List<FileStatus> files = cluster.status().files();
-            if (files.stream().anyMatch(one -> one.stage().equals("sealed"))) {
-                return files.get(0);
-            }
-            assertThat(Instant.now()).as(files.toString()).isBefore(deadline);
-            Thread.sleep(100);
-        }
+        await(
+                "its seal",
+                () -> cluster.status().files().stream()
+                        .anyMatch(one -> one.stage().equals("sealed")));
+        return cluster.status().files().get(0);
     }
 
     /** What the running Landfall answers to a command, as ./landfall asks it: the exit code, and what is printed. */

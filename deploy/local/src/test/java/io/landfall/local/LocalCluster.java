@@ -104,7 +104,7 @@ public final class LocalCluster implements AutoCloseable {
     public void close() throws IOException {
         try {
             for (RunningProcess process : running()) {
-                process.end(true, Duration.ofSeconds(10));
+                system().table().discard(process.name());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class ProcessTable {
     private static final long LOG_KEPT_BYTES = 16L * 1024 * 1024;
     private static final int TAIL_LINES = 15;
+    private static final Duration TO_END = Duration.ofSeconds(10);
     private static final Path SETSID = Path.of("/usr/bin/setsid");
 
     private final Path folder;
@@ -138,15 +139,41 @@ public final class ProcessTable {
         }
     }
 
-    /** Ends a process: by a signal, and by force when its time is over. Returns false if force was needed. */
+    /**
+     * Ends a process: by a signal, and by force when its time is over. Returns false if force was needed. Afterwards nothing
+     * that it started runs either, so that its ports are free and its folders can be removed.
+     */
     public boolean stop(String name, Duration patience) throws IOException, InterruptedException {
         Optional<RunningProcess> process = find(name);
-        boolean graceful = process.isEmpty() || process.get().end(false, patience);
-        if (!graceful && !process.get().end(true, Duration.ofSeconds(10))) {
-            throw new IOException(name + " (pid " + process.get().pid() + ") can't be ended");
-        }
+        boolean graceful = process.isEmpty() || stop(process.get(), patience);
         Files.deleteIfExists(file(name));
         return graceful;
+    }
+
+    /** Stops a process whose data are not needed any more, without giving it time. Returns whether it ran. */
+    public boolean discard(String name) throws IOException, InterruptedException {
+        boolean ran = find(name).isPresent();
+        stop(name, Duration.ZERO);
+        return ran;
+    }
+
+    private static boolean stop(RunningProcess process, Duration patience) throws IOException, InterruptedException {
+        List<RunningProcess> descendants = process.descendants();
+        boolean graceful = process.end(false, patience);
+        kill(process);
+        // They end by themselves when it is gone, but not at once: PostgreSQL first writes a checkpoint.
+        long deadline = System.nanoTime() + TO_END.toNanos();
+        for (RunningProcess descendant : descendants) {
+            descendant.awaitEnd(Duration.ofNanos(deadline - System.nanoTime()));
+            kill(descendant);
+        }
+        return graceful;
+    }
+
+    private static void kill(RunningProcess process) throws IOException, InterruptedException {
+        if (!process.end(true, TO_END)) {
+            throw new IOException(process.name() + " (pid " + process.pid() + ") can't be ended");
+        }
     }
 
     private Process launch(ProcessSpec spec, List<String> javaCommand) throws IOException {

@@ -63,6 +63,11 @@ public record RunningProcess(String name, long pid, long startMark, Path log, lo
         } else {
             handle.get().destroy();
         }
+        return awaitEnd(patience);
+    }
+
+    /** Waits until it has ended by itself. Returns whether it is gone. */
+    boolean awaitEnd(Duration patience) throws InterruptedException {
         long deadline = System.nanoTime() + patience.toNanos();
         while (isAlive()) {
             if (System.nanoTime() > deadline) {
@@ -71,6 +76,15 @@ public record RunningProcess(String name, long pid, long startMark, Path log, lo
             Thread.sleep(20);
         }
         return true;
+    }
+
+    /** The processes that it has started, and theirs. They can't be found any more once it has ended. */
+    List<RunningProcess> descendants() {
+        return ProcessHandle.of(pid).stream()
+                .flatMap(ProcessHandle::descendants)
+                .flatMap(child -> startMark(child.pid()).stream()
+                        .mapToObj(mark -> new RunningProcess(name, child.pid(), mark, log, logStart)))
+                .toList();
     }
 
     /** What it wrote to its log so far, at most the last 256 KB. */

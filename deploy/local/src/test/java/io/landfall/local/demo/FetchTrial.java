@@ -1,5 +1,6 @@
 package io.landfall.local.demo;
 
+import static io.landfall.local.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.settings.Setting;
@@ -8,8 +9,6 @@ import io.landfall.local.LocalCluster.Said;
 import io.landfall.samples.WeatherApi;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
@@ -31,7 +29,6 @@ final class FetchTrial {
     private static final long SEED = Long.getLong("fetch.seed", 7);
     private static final int FAULTS = 50;
     private static final int FIRST_YEAR = 2015;
-    private static final Duration DEADLINE = Duration.ofMinutes(10);
 
     private final LocalCluster cluster;
     private final Question question;
@@ -140,17 +137,5 @@ final class FetchTrial {
             expected.put(place.name(), (to - from) + " " + tenths);
         }
         return expected;
-    }
-
-    interface Condition {
-        boolean holds() throws Exception;
-    }
-
-    static void await(String what, Condition condition) throws Exception {
-        Instant deadline = Instant.now().plus(DEADLINE);
-        while (!condition.holds()) {
-            assertThat(Instant.now()).as("waiting for %s", what).isBefore(deadline);
-            LockSupport.parkNanos(50_000_000);
-        }
     }
 }

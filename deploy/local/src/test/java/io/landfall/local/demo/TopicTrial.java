@@ -1,5 +1,6 @@
 package io.landfall.local.demo;
 
+import static io.landfall.local.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.hdfs.WebHdfs;
@@ -66,7 +67,7 @@ final class TopicTrial {
             }
         }
         String expected = trades + " " + turnover.setScale(5);
-        FetchTrial.await(
+        await(
                 "the trades in PostgreSQL, with seed " + SEED,
                 () -> question.ask("SELECT count(*) || ' ' || round(sum(price * volume), 5) FROM trades")
                         .contains(expected));
@@ -97,7 +98,7 @@ final class TopicTrial {
         cluster.kill("collect");
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.setting(Setting.KAFKA)))) {
             admin.deleteTopics(List.of("trades")).all().get();
-            FetchTrial.await(
+            await(
                     "the end of the topic",
                     () -> !admin.listTopics().names().get().contains("trades"));
         }
@@ -108,7 +109,7 @@ final class TopicTrial {
         assertThat(up.exitCode()).as(up.toString()).isZero();
 
         WebHdfs hdfs = cluster.system().webHdfs();
-        FetchTrial.await(
+        await(
                 "the note about the new topic",
                 () -> hdfs.find(Layout.UNCOLLECTED + "/trades").orElse("").contains("was made anew"));
     }
@@ -140,7 +141,7 @@ final class TopicTrial {
         assertThat(refused.exitCode()).as(refused.toString()).isEqualTo(2);
         assertThat(refused.toString()).contains("line 1 does not fit the schema");
         int germans = answer.split("\"nat\":\"DE\"", -1).length - 1;
-        FetchTrial.await(
+        await(
                 "people without names in PostgreSQL",
                 () -> question.ask("SELECT count(*) || ' ' || count(*) FILTER (WHERE nationality = 'DE') || ' '"
                                 + " || count(*) FILTER (WHERE last_name ~ '^.\\.$' AND email = '…@example.com'"

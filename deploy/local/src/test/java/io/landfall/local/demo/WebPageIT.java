@@ -42,10 +42,7 @@ class WebPageIT {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         try (LocalCluster cluster = LocalCluster.in(
                 folder.resolve("var"),
-                Map.of(
-                        Setting.DATASETS.variable(), datasets.toString(),
-                        Setting.CHECKPOINT_INTERVAL.variable(), "1s",
-                        Setting.SETTLE.variable(), "1s"))) {
+                Map.of(Setting.DATASETS.variable(), datasets.toString(), Setting.SETTLE.variable(), "1s"))) {
             Said up = cluster.command("up");
             assertThat(up.exitCode()).as(up.toString()).isZero();
             URI page = cluster.system().pageAddress();

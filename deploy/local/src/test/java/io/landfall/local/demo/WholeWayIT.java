@@ -1,5 +1,6 @@
 package io.landfall.local.demo;
 
+import static io.landfall.local.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -39,7 +40,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -48,8 +48,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,7 +63,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestMethodOrder(OrderAnnotation.class)
 class WholeWayIT {
-    private static final Duration DEADLINE = Duration.ofMinutes(6);
     private static final int BIG_ROWS = 1_500_000;
 
     @TempDir
@@ -91,7 +88,6 @@ class WholeWayIT {
                 Map.of(
                         Setting.DATASETS.variable(), datasets.toString(),
                         Setting.RANGE_SIZE.variable(), "1MB",
-                        Setting.CHECKPOINT_INTERVAL.variable(), "1s",
                         Setting.SETTLE.variable(), "1s"));
     }
 
@@ -161,6 +157,8 @@ class WholeWayIT {
     private static String answer(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 "../images/publish/target/lib/*"));
         command.addAll(List.of(arguments));
@@ -456,14 +454,6 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
             return EVENTS.stream().anyMatch(wanted);
         });
         return EVENTS.stream().filter(wanted).findFirst().orElseThrow();
-    }
-
-    private static void await(String what, Callable<Boolean> condition) throws Exception {
-        Instant deadline = Instant.now().plus(DEADLINE);
-        while (!condition.call()) {
-            assertThat(Instant.now()).as("waiting for %s", what).isBefore(deadline);
-            LockSupport.parkNanos(50_000_000);
-        }
     }
 
     private static void assertThatDocumentsAreAsPublished(FileRef file) throws Exception {

@@ -1,5 +1,6 @@
 package io.landfall.local.demo;
 
+import static io.landfall.local.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.local.LocalCluster;
@@ -62,7 +63,7 @@ final class WindowTrial {
             }
         }
         String expected = windows.size() + " " + good + " " + windows.size();
-        FetchTrial.await(
+        await(
                 "means that fit " + good + " readings, with seed " + SEED,
                 () -> question.ask("""
                         SELECT count(*) || ' ' || sum(rows) || ' ' || count(*) FILTER (WHERE rows = (

@@ -1,5 +1,6 @@
 package io.landfall.local.deployment;
 
+import static io.landfall.local.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.hdfs.WebHdfs;
@@ -23,14 +24,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -49,7 +46,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class OldSavepointIT {
     private static final Path SAVEPOINTS = Path.of("src/test/resources/savepoints");
-    private static final Duration DEADLINE = Duration.ofMinutes(3);
     private static final String DATASET = "climate-daily";
     private static final int FILES = 3;
     private static final int ROWS = 12_000;
@@ -214,13 +210,5 @@ class OldSavepointIT {
         }
         assertThat(state).startsWith(JobControl.SAVEPOINTS);
         return root + "/" + state;
-    }
-
-    private static void await(String what, Callable<Boolean> condition) throws Exception {
-        Instant deadline = Instant.now().plus(DEADLINE);
-        while (!condition.call()) {
-            assertThat(Instant.now()).as("waiting for %s", what).isBefore(deadline);
-            LockSupport.parkNanos(50_000_000);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.local.monitoring;
 
+import static io.landfall.local.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
@@ -14,15 +15,11 @@ import io.landfall.local.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -38,7 +35,6 @@ class MonitoringIT {
     private static final Path PROMETHEUS = Path.of("/usr/bin/prometheus");
     private static final Path PROMTOOL = Path.of("/usr/bin/promtool");
     private static final Path NODE_EXPORTER = Path.of("/usr/bin/prometheus-node-exporter");
-    private static final Duration DEADLINE = Duration.ofMinutes(3);
 
     /** Queries that may rightly have no answer, by their panels, with the reason. What they name must exist. */
     private static final Map<String, String> MAY_BE_EMPTY =
@@ -63,7 +59,6 @@ class MonitoringIT {
         chat = ChatServer.start(0, folder.resolve("chat"), Secrets.TOKEN);
         Map<String, String> settings = new TreeMap<>(Secrets.settings(chat.address()));
         settings.put(Setting.METRICS.variable(), "on");
-        settings.put(Setting.CHECKPOINT_INTERVAL.variable(), "1s");
         settings.put(Setting.SETTLE.variable(), "1s");
         cluster = LocalCluster.in(folder.resolve("var"), settings);
         int port;
@@ -259,13 +254,5 @@ class MonitoringIT {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve(name + ".log").toFile())
                 .start());
-    }
-
-    private static void await(String what, Callable<Boolean> condition) throws Exception {
-        Instant deadline = Instant.now().plus(DEADLINE);
-        while (!condition.call()) {
-            assertThat(Instant.now()).as("waiting for %s", what).isBefore(deadline);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
-        }
     }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,6 +89,26 @@ class ProcessTableTest {
     }
 
     @Test
+    void waitsForAChildThatStillWritesWhenItsParentIsGone() throws Exception {
+        Path last = folder.resolve("last-words");
+        startSleeper("parent", "read nothing; sleep 0.5; touch '" + last + "'");
+
+        assertThat(table.discard("sleeper")).isTrue();
+
+        assertThat(last).exists();
+        assertThat(table.discard("sleeper")).isFalse();
+    }
+
+    @Test
+    void killsAChildThatDoesNotEndWithItsParent() throws Exception {
+        List<RunningProcess> children = startSleeper("parent", "exec sleep 600").descendants();
+
+        table.stop("sleeper", PATIENCE);
+
+        assertThat(children).singleElement().matches(child -> !child.isAlive());
+    }
+
+    @Test
     void reportsThatAProcessDiedOnItsOwn() throws Exception {
         RunningProcess started = startSleeper("hello");
         started.end(true, PATIENCE);
@@ -129,21 +150,17 @@ class ProcessTableTest {
                 .hasMessageContaining("sleeper is not ready after 0 s: no one answers");
     }
 
-    private RunningProcess startSleeper(String word) throws Exception {
-        ProcessSpec spec = sleeper(word);
+    private RunningProcess startSleeper(String... words) throws Exception {
+        ProcessSpec spec = declaration(words).build();
         RunningProcess started = table.start(spec);
         table.awaitReady(spec, started);
         return started;
     }
 
-    private static ProcessSpec sleeper(String word) {
-        return declaration(word).build();
-    }
-
-    private static ProcessSpec.Declaration declaration(String word) {
+    private static ProcessSpec.Declaration declaration(String... words) {
         return ProcessSpec.named("sleeper", "A sleeper")
                 .folder(TEST_CLASSES)
-                .main(SleepingProcess.class.getName(), word)
+                .main(SleepingProcess.class.getName(), words)
                 .environment(Map.of("GIVEN", "this"))
                 .readyWhen(ProcessTableTest::checkSpoke, PATIENCE);
     }
