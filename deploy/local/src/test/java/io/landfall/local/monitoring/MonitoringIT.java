@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MonitoringIT {
     private static final Path MONITORING = Path.of("../monitoring");
     private static final Path IMAGES = Path.of("../images");
+    private static final String CONTRACT = "vehicle-recording.odcs.yaml";
     private static final Path PROMETHEUS = Path.of("/usr/bin/prometheus");
     private static final Path PROMTOOL = Path.of("/usr/bin/promtool");
     private static final Path NODE_EXPORTER = Path.of("/usr/bin/prometheus-node-exporter");
@@ -59,6 +60,9 @@ class MonitoringIT {
         chat = ChatServer.start(0, folder.resolve("chat"), Secrets.TOKEN);
         Map<String, String> settings = new TreeMap<>(Secrets.settings(chat.address()));
         settings.put(Setting.METRICS.variable(), "on");
+        Path datasets = Files.createDirectories(folder.resolve("datasets"));
+        Files.copy(Path.of("../../datasets", CONTRACT), datasets.resolve(CONTRACT));
+        settings.put(Setting.DATASETS.variable(), datasets.toString());
         settings.put(Setting.SETTLE.variable(), "1s");
         cluster = LocalCluster.in(folder.resolve("var"), settings);
         int port;
@@ -159,7 +163,7 @@ class MonitoringIT {
         assertThat(prometheus.values(rows.formatted("quarantined"))).containsExactly(10.0);
         assertThat(prometheus.values("sum(flink_taskmanager_job_task_operator_user_landfall_dataset_stage_files"
                         + "{stage=\"sealed\"})"))
-                .containsExactly(3.0);
+                .containsExactly(1.0);
     }
 
     @Test
@@ -210,8 +214,7 @@ class MonitoringIT {
                         "127.0.0.1:" + setting.defaultValue() + "'", "127.0.0.1:" + cluster.setting(setting) + "'");
             }
         }
-        text = text.replace("interval: 5s", "interval: 1s")
-                .replace(
+        text = text.replace(
                         "alerts.yml",
                         MONITORING.resolve("alerts.yml").toRealPath().toString())
                 .concat("""
