@@ -38,6 +38,8 @@
     <test.jit.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseParallelGC</test.jit.options>
     <!-- For the processes that integration tests start: most of their work is their own start (decision 046). -->
     <test.process.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.process.options>
+    <!-- Tests with this tag only run with -Plong. -->
+    <excludedGroups>long</excludedGroups>
     <!-- A module sets it to false to get its runtime libraries in target/lib. -->
     <lib.skip>true</lib.skip>
 
@@ -696,6 +698,15 @@
   </build>
 
   <profiles>
+    <!-- Only the tests that CI has no time for (decision 046). -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <groups>long</groups>
+        <excludedGroups />
+      </properties>
+    </profile>
+
     <!-- Spark Connect, which few need: ./landfall notebooks builds it. -->
     <profile>
       <id>notebooks</id>

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ class ChaosIT {
     }
 
     @Test
+    @Tag("long")
     void losesAndDoublesNothingWhileGoodAndBadReleasesTakeEachOthersPlace() {
         Said chaos = chaos(
                 "--redeploy",
@@ -60,6 +62,7 @@ class ChaosIT {
     }
 
     @Test
+    @Tag("long")
     void losesAndDoublesNoCommandWhileTheBotIsKilled() {
         Said chaos = chaos("--bot", "--commands", "60", "--kills", "5", "--seed", "3", "--timeout", "240");
 
@@ -70,6 +73,7 @@ class ChaosIT {
     }
 
     @Test
+    @Tag("long")
     void keepsTheTablesRightWhileFilesChange() {
         Said chaos = chaos("--changes", "--files", "60", "--kills", "4", "--seed", "2", "--timeout", "240");
 

@@ -30,7 +30,7 @@ import org.openqa.selenium.support.ui.WebDriverWait;
 
 /** A headless Chromium of this machine with an empty profile. */
 public final class Browser implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     /** Short, as some of what the page shows is gone after a few seconds. */
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);

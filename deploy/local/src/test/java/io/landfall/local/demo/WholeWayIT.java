@@ -398,20 +398,42 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
 
     @Test
     @Order(10)
+    void leadsFromAnUnknownFileToCorrectedRowsAndAReportInABrowser() throws Exception {
+        new PageTrial(cluster.system().pageAddress(), folder).run();
+    }
+
+    @Test
+    @Order(11)
     void fetchesWhatAnApiHasAndRepeatsNoRequestWhenTheCollectorIsKilled() throws Exception {
         new FetchTrial(cluster, WholeWayIT::ask, WholeWayIT::askCassandra).run(folder);
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void storesEachMessageOfATopicOnceWhenTheCollectorIsKilled() throws Exception {
         new TopicTrial(cluster, WholeWayIT::ask).run(folder);
     }
 
     @Test
-    @Order(12)
+    @Order(13)
     void givesTheFiguresOfAStreamOnceWhenTheCollectorIsKilled() throws Exception {
         new WindowTrial(cluster, WholeWayIT::ask).run(folder);
+    }
+
+    @Test
+    @Order(14)
+    void goesOnFromASavepointWhenTheJobIsReplaced() throws Exception {
+        String before = cluster.system().job(line -> {}).current().orElseThrow().id();
+
+        Said rescaled = cluster.command("rescale", "1");
+
+        assertThat(rescaled.exitCode()).as(rescaled.toString()).isZero();
+        String after = cluster.system().job(line -> {}).current().orElseThrow().id();
+        assertThat(after).isNotEqualTo(before);
+        assertThat(cluster.system().flink().restoredFrom(after).orElseThrow()).contains("savepoint");
+        drop("climate-hourly", "later.csv", "date,pressure,temperature,wind\n2010-01-01T04:00:00,1016.6,4.0,3.8\n");
+        assertThat(awaitEntry("climate-hourly", "later.csv").rows()).isEqualTo(new RowCounts(1, 1, 0, 0));
+        assertThat(entry("climate-daily", "weather.csv").file().generation()).isOne();
     }
 
     private static void drop(String dataset, String name, String content) throws IOException {

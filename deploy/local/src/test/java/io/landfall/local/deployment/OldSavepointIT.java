@@ -34,6 +34,8 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.apache.flink.runtime.checkpoint.Checkpoints;
 import org.apache.flink.runtime.checkpoint.metadata.CheckpointMetadata;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,9 +63,21 @@ class OldSavepointIT {
         }
     }
 
+    static List<Path> earlierSavepoints() throws IOException {
+        List<Path> all = savepoints();
+        return all.subList(0, all.size() - 1);
+    }
+
+    @Test
+    void theJobOfNowGoesOnFromTheLastOne() throws Exception {
+        List<Path> all = savepoints();
+        theJobOfNowGoesOnFrom(all.get(all.size() - 1));
+    }
+
+    @Tag("long")
     @ParameterizedTest
-    @MethodSource("savepoints")
-    void theJobOfNowGoesOnFromIt(Path savepoint) throws Exception {
+    @MethodSource("earlierSavepoints")
+    void theJobOfNowGoesOnFrom(Path savepoint) throws Exception {
         try (LocalCluster cluster = cluster()) {
             LandfallSystem system = up(cluster);
             String state = unpack(savepoint, system.webHdfs(), system.settings().hdfs());

@@ -3,9 +3,6 @@ package io.landfall.local.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.chat.Browser;
-import io.landfall.contract.settings.Setting;
-import io.landfall.local.LocalCluster;
-import io.landfall.local.LocalCluster.Said;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,50 +11,42 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** What a newcomer does on the web page, in a real browser and with every real process behind it. */
-class WebPageIT {
+final class PageTrial {
     private static final String ROWS = IntStream.rangeClosed(1, 60)
             .mapToObj(row -> "Пост %d;%02d.%02d.2026;%s".formatted(row % 3, 1 + row % 28, 1 + row % 12, level(row)))
             .collect(Collectors.joining("\n", "Станция;Дата;Уровень, м\n", "\n"));
 
-    @TempDir
-    private Path folder;
+    private final URI page;
+    private final Path folder;
+
+    PageTrial(URI page, Path folder) {
+        this.page = page;
+        this.folder = folder;
+    }
 
     private static String level(int row) {
         return row % 20 == 7 ? "3o" + row : "3," + row;
     }
 
-    @Test
-    void leadsFromAnUnknownFileToCorrectedRowsAndAReport() throws Exception {
-        Path datasets = Files.createDirectories(folder.resolve("datasets"));
-        try (LocalCluster cluster = LocalCluster.in(
-                folder.resolve("var"),
-                Map.of(Setting.DATASETS.variable(), datasets.toString(), Setting.SETTLE.variable(), "1s"))) {
-            Said up = cluster.command("up");
-            assertThat(up.exitCode()).as(up.toString()).isZero();
-            URI page = cluster.system().pageAddress();
-            try (Browser desktop = Browser.start(folder.resolve("desktop"), false)) {
-                walk(desktop, page, "en", "Уровни рек 2026", ROWS, "Sent.");
-            }
-            try (Browser phone = Browser.start(folder.resolve("phone"), true)) {
-                phone.phone(390, 844);
-                walk(phone, page, "ru", "Озёра 2026", ROWS.replace("Уровень", "Глубина"), "Отправлено.");
-            }
+    void run() throws Exception {
+        try (Browser desktop = Browser.start(folder.resolve("desktop"), false)) {
+            walk(desktop, "en", "Уровни рек 2026", ROWS, "Sent.");
+        }
+        try (Browser phone = Browser.start(folder.resolve("phone"), true)) {
+            phone.phone(390, 844);
+            walk(phone, "ru", "Озёра 2026", ROWS.replace("Уровень", "Глубина"), "Отправлено.");
         }
     }
 
-    private void walk(Browser browser, URI page, String language, String name, String rows, String sent)
-            throws Exception {
+    private void walk(Browser browser, String language, String name, String rows, String sent) throws Exception {
         Path file = Files.writeString(folder.resolve(name + ".csv"), rows.replace("Пост", name));
         browser.driver().get(page.toString());
         browser.await(".languages [lang=" + language + "]").click();
