@@ -149,8 +149,15 @@ class CorrectionTest {
         List<String> after = stored(second);
         assertThat(after).containsAll(before).contains("6|6|0.1|Озеро 1", "2400|2400|0.4|Озеро 400");
         assertThat(after).hasSize(before.size() + 400);
-        LedgerEntry correction = job.entry("wells", "wells.rejects (1).xlsx", 1).orElseThrow();
+        String name = "wells.rejects (1).xlsx";
+        RunningJob.await(
+                "the correction's entry", () -> job.entry("wells", name, 1).isPresent());
+        LedgerEntry correction = job.entry("wells", name, 1).orElseThrow();
         assertThat(correction.status()).isEqualTo(Status.CORRECTION);
+        RunningJob.await(
+                "its event",
+                () -> RunningJob.event(correction.file(), EventType.FILE_CORRECTED)
+                        .isPresent());
         FileCorrected event = (FileCorrected) RunningJob.event(correction.file(), EventType.FILE_CORRECTED)
                 .orElseThrow()
                 .data();

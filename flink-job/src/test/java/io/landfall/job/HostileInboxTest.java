@@ -130,7 +130,7 @@ class HostileInboxTest {
     private final Map<FileRef, String> expected = new LinkedHashMap<>();
 
     @Test
-    void nothingHostileLeavesItsPlaceOrEndsTheJob() throws Exception {
+    void nothingHostileLeavesItsPlaceOrEndsTheJob(@TempDir Path hdfsFolder) throws Exception {
         Path inbox = Files.createDirectories(folder.resolve("inbox"));
         Path outside = Files.createDirectories(folder.resolve("outside"));
         Files.writeString(outside.resolve("secret.csv"), "a;b\n" + SECRET + ";1\n");
@@ -140,7 +140,7 @@ class HostileInboxTest {
         links(inbox.resolve("names"), outside);
         large(inbox.resolve("archives"));
         FileRef cells = cells(inbox.resolve("cells"));
-        try (RealHdfs hdfs = RealHdfs.start(folder.resolve("hdfs"))) {
+        try (RealHdfs hdfs = RealHdfs.start(hdfsFolder)) {
             Set<String> before = tree();
             JobClient job = start(hdfs, inbox, datasets);
             Map<FileRef, LedgerEntry> ledger = closed(hdfs, job);
@@ -354,13 +354,13 @@ class HostileInboxTest {
                 : "failed: " + entry.failure().map(Failure::reason).orElse("");
     }
 
-    /** Everything in the test's folder but what is HDFS's own, and what lies in the inbox with its length. */
+    /** Everything in the test's folder except commands; files with their length. */
     private static Set<String> tree() throws IOException {
         Set<String> tree = new TreeSet<>();
         try (Stream<Path> paths = Files.walk(folder)) {
             for (Path path : (Iterable<Path>) paths::iterator) {
                 String below = folder.relativize(path).toString();
-                if (!below.startsWith("hdfs") && !below.startsWith("commands")) {
+                if (!below.startsWith("commands")) {
                     tree.add(below + (Files.isRegularFile(path) ? " " + Files.size(path) : ""));
                 }
             }
@@ -370,11 +370,13 @@ class HostileInboxTest {
 
     /** Paths on HDFS are made of our ids, below our root, and no file holds what only a link leads to. */
     private static void assertOnlyOurNames(RealHdfs hdfs) throws IOException {
-        RemoteIterator<LocatedFileStatus> files = hdfs.files().listFiles(new org.apache.hadoop.fs.Path("/"), true);
+        org.apache.hadoop.fs.Path snapshot = hdfs.snapshot();
+        RemoteIterator<LocatedFileStatus> files = hdfs.files().listFiles(snapshot, true);
         byte[] secret = SECRET.getBytes(StandardCharsets.UTF_8);
         while (files.hasNext()) {
             LocatedFileStatus file = files.next();
-            assertThat(file.getPath().toUri().getPath()).matches("/landfall(/[A-Za-z0-9=._-]+)+");
+            assertThat(file.getPath().toUri().getPath())
+                    .matches(snapshot.toUri().getPath() + "/landfall(/[A-Za-z0-9=._-]+)+");
             if (file.getLen() < 10_000) {
                 try (var in = hdfs.files().open(file.getPath())) {
                     assertThat(holds(in.readAllBytes(), secret))

@@ -36,6 +36,13 @@ public final class RealHdfs implements AutoCloseable {
         return cluster.getFileSystem();
     }
 
+    /** The root folder of a snapshot. Tests search there, since a running job renames and removes files all the time. */
+    public Path snapshot() throws IOException {
+        Path all = new Path("/");
+        cluster.getFileSystem().allowSnapshot(all);
+        return files().createSnapshot(all, "s" + System.nanoTime());
+    }
+
     /** Destroys the bytes of a file's first block on the DataNode. */
     public void corrupt(String below) throws IOException {
         cluster.corruptBlockOnDataNodes(DFSTestUtil.getFirstBlock(files(), new Path(root() + "/" + below)));

@@ -6,11 +6,15 @@ import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.FileWithdrawn;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventType;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
+import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.ClaimedFile;
 import io.landfall.job.landing.Hdfs;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,12 +22,18 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.apache.hadoop.fs.LocatedFileStatus;
@@ -47,7 +57,6 @@ class WithdrawTest {
 
     private static RunningJob job;
 
-    /** The first files are there before the job starts, so that they are sealed together. */
     @BeforeAll
     static void startsTheJob() throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
@@ -55,18 +64,35 @@ class WithdrawTest {
         String companions = "{property: landfall.companions,"
                 + " value: {files: [{name: ward, suffix: .yaml, parameters: [{key: doctor}]}]}}";
         Files.writeString(datasets.resolve("wards.odcs.yaml"), contract("wards", companions));
-        Path patients = Files.createDirectories(folder.resolve("inbox/patients"));
-        Map<String, String> files = Map.of(
-                "monday.csv", "Zhavoronkova,41\nQuillfeather,-2\n",
-                "tuesday.csv", "Ostrogradsky,63\nBrambleworth,x\n",
-                "friday.csv", "Happenstance,7\n",
-                "sunday.csv", "Fotheringham,8\n");
-        for (Map.Entry<String, String> file : files.entrySet()) {
-            Path written = Files.writeString(patients.resolve(file.getKey()), "name,age\n" + file.getValue());
-            Files.setLastModifiedTime(
-                    written, FileTime.from(Instant.parse("2026-03-02T10:00:00Z"))); // one unit is of one day
-        }
         job = RunningJob.start(folder, datasets, SETTLE, RANGE_BYTES);
+        dropAsOneUnit(
+                AppliedContracts.of(job.hdfs(), datasets)
+                        .of("patients")
+                        .orElseThrow()
+                        .sha256(),
+                new TreeMap<>(Map.of(
+                        "monday.csv", "Zhavoronkova,41\nQuillfeather,-2\n",
+                        "tuesday.csv", "Ostrogradsky,63\nBrambleworth,x\n",
+                        "friday.csv", "Happenstance,7\n",
+                        "sunday.csv", "Fotheringham,8\n")));
+    }
+
+    /** Claims the files together beforehand, since they may settle in different scans. */
+    private static void dropAsOneUnit(String contract, SortedMap<String, String> files) throws IOException {
+        Instant modified = Instant.parse("2026-03-02T10:00:00Z");
+        Path prepared = Files.createDirectories(folder.resolve("prepared"));
+        List<ClaimedFile> claimed = new ArrayList<>();
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Path written = Files.writeString(prepared.resolve(file.getKey()), "name,age\n" + file.getValue());
+            Files.setLastModifiedTime(written, FileTime.from(modified));
+            FileRef first = new FileRef("patients", FileRef.idOf("patients", file.getKey()), 1, file.getKey());
+            claimed.add(
+                    new ClaimedFile(first, Files.size(written), modified, Instant.now(), Optional.empty(), List.of()));
+        }
+        UnitRef unit = new UnitRef("patients", "u0123456789abcdef");
+        Claim claim = new Claim(unit, LocalDate.of(2026, 3, 2), contract, claimed, Optional.empty());
+        Hdfs.connect(job.hdfs().root()).write(Layout.claim(unit), Json.bytes(claim));
+        Files.move(prepared, job.inbox().resolve("patients"), StandardCopyOption.ATOMIC_MOVE);
     }
 
     private static String contract(String dataset, String property) {
@@ -228,9 +254,8 @@ class WithdrawTest {
     /** Which texts stand anywhere on HDFS. */
     private static Set<String> found(Set<String> texts) throws IOException {
         Set<String> found = new TreeSet<>();
-        RemoteIterator<LocatedFileStatus> files = job.hdfs()
-                .files()
-                .listFiles(new org.apache.hadoop.fs.Path(job.hdfs().root()), true);
+        RemoteIterator<LocatedFileStatus> files =
+                job.hdfs().files().listFiles(job.hdfs().snapshot(), true);
         while (files.hasNext()) {
             try (InputStream in = job.hdfs().files().open(files.next().getPath())) {
                 String content = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);

@@ -20,10 +20,10 @@ final class FakeInbox implements Inbox {
     private final TreeSet<String> folders = new TreeSet<>();
     final Set<String> unlistable = new HashSet<>();
     final Set<String> unreadable = new HashSet<>();
-    boolean dead;
+    volatile boolean dead;
     boolean sentinel = true;
     int opened;
-    Runnable onList = () -> {};
+    volatile Runnable onList = () -> {};
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record File(byte[] content, Instant modified) {}

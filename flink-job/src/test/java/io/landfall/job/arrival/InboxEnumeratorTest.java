@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.apache.flink.util.FlinkRuntimeException;
 import org.jspecify.annotations.Nullable;
@@ -131,8 +132,10 @@ class InboxEnumeratorTest {
         InboxEnumerator running = start(InboxState.EMPTY);
         context.runNext();
         inbox.dead = false;
-        context.runNext();
-        context.runNext();
+        for (int scans = 0; !running.snapshotState(1).mount().equals(Optional.of(MountState.LIVE)); scans++) {
+            assertThat(scans).as("scans until the mount is seen again").isLessThan(10_000);
+            context.runNext();
+        }
         assertThat(running.snapshotState(1).pending())
                 .extracting(split -> ((MountSeen) split.notice()).state())
                 .containsExactly(MountState.DEAD, MountState.LIVE);
