@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -50,7 +51,7 @@ final class Proxy implements AutoCloseable {
                         "\\$interface [a-z-]+:\\d+",
                         "\\$interface 127.0.0.1:" + behind.getAddress().getPort()));
         while (listens.find()) {
-            int port = freePort();
+            int port = freePort(ports.values());
             ports.put(Integer.valueOf(listens.group(1)), port);
             listens.appendReplacement(configuration, "listen 127.0.0.1:" + port + ";");
         }
@@ -81,9 +82,9 @@ final class Proxy implements AutoCloseable {
                 .replaceAll("(/tmp|/etc/nginx|/run/secrets)/", Matcher.quoteReplacement(folder + "/"));
     }
 
-    private static int freePort() throws IOException {
+    private static int freePort(Collection<Integer> taken) throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
+            return taken.contains(socket.getLocalPort()) ? freePort(taken) : socket.getLocalPort();
         }
     }
 

@@ -95,7 +95,11 @@ final class FetchTrial {
             assertThat(fetched.exitCode()).as(fetched.toString()).isZero();
             assertThat(fetched.out()).contains(wanted + " of " + wanted + " answers");
 
-            List<String> answered = api.answered();
+            // The running month is asked for again at each full hour.
+            List<String> answered = api.answered().stream()
+                    .filter(query -> yearOf(query) < FIRST_YEAR + YEARS)
+                    .toList();
+            assertThat(answered).hasSizeGreaterThanOrEqualTo(wanted);
             assertThat(answered.size() - new HashSet<>(answered).size())
                     .as("answers that were on their way when the collector was killed, with seed %s", SEED)
                     .isLessThanOrEqualTo(KILLS);
@@ -111,6 +115,10 @@ final class FetchTrial {
                                             .formatted(first.name(), FIRST_YEAR + YEARS))
                             .contains(hours));
         }
+    }
+
+    private static int yearOf(String query) {
+        return Integer.parseInt(query.replaceFirst(".*start_date=(\\d{4}).*", "$1"));
     }
 
     /** Hours and sum of the temperatures in tenths, by place. */

@@ -156,14 +156,14 @@ class MonitoringIT {
     void countsWhatTheDemonstrationStored() throws Exception {
         String rows = "sum by (outcome) (flink_taskmanager_job_task_operator_user_landfall_dataset_outcome_rows"
                 + "{dataset=\"vehicle-recording\", outcome=\"%s\"})";
-        await(
-                "the rows of the recording",
-                () -> prometheus.values(rows.formatted("read")).equals(List.of(3000.0)));
-        assertThat(prometheus.values(rows.formatted("stored"))).containsExactly(2990.0);
-        assertThat(prometheus.values(rows.formatted("quarantined"))).containsExactly(10.0);
-        assertThat(prometheus.values("sum(flink_taskmanager_job_task_operator_user_landfall_dataset_stage_files"
-                        + "{stage=\"sealed\"})"))
-                .containsExactly(1.0);
+        awaitValue(rows.formatted("read"), 3000);
+        awaitValue(rows.formatted("stored"), 2990);
+        awaitValue(rows.formatted("quarantined"), 10);
+        awaitValue("sum(flink_taskmanager_job_task_operator_user_landfall_dataset_stage_files{stage=\"sealed\"})", 1);
+    }
+
+    private static void awaitValue(String query, double value) throws Exception {
+        await(query + " to be " + value, () -> prometheus.values(query).equals(List.of(value)));
     }
 
     @Test

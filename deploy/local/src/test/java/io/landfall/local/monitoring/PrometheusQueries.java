@@ -49,13 +49,14 @@ final class PrometheusQueries {
         return values;
     }
 
-    /** Metrics that a query names and that nothing exposes. */
+    /** Metrics that a query names and that nothing has exposed. A scrape that failed just now does not count. */
     Set<String> unknownMetrics(String query) throws IOException, InterruptedException {
         Set<String> unknown = new TreeSet<>();
         Matcher names = NAME.matcher(NO_METRIC.matcher(query).replaceAll(" "));
         while (names.find()) {
             String name = names.group();
-            if (!WORDS.contains(name) && values("count(" + name + ")").isEmpty()) {
+            if (!WORDS.contains(name)
+                    && values("count(last_over_time(" + name + "[1h]))").isEmpty()) {
                 unknown.add(name);
             }
         }
