@@ -162,7 +162,7 @@ class ControlTest {
         assertThat(exists(Layout.ledger(UnitRef.of(held)))).isFalse();
 
         assertThat(ask("resume-1", "resume", Map.of("dataset", "held")).message())
-                .isEqualTo("held goes on; 1 file was waiting");
+                .isEqualTo("held is resumed; waiting files are processed now");
         assertThat(closed("held", "h.csv", 1).status()).isEqualTo(Status.SEALED);
         assertThat(ask("resume-2", "resume", Map.of("dataset", "held")).message())
                 .isEqualTo("'held' is not paused: nothing to do");

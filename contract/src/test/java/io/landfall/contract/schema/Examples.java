@@ -154,7 +154,7 @@ final class Examples {
             new EventData.CommandResult(
                     "c-1",
                     Outcome.DONE,
-                    "climate-daily goes on; 2 files were waiting",
+                    "climate-daily is resumed; waiting files are processed now",
                     Optional.of("resume"),
                     Optional.of("climate-daily")),
             new EventData.RedeployStep(

@@ -3,7 +3,6 @@ package io.landfall.job.control;
 import io.landfall.contract.layout.Layout;
 import io.landfall.job.landing.Hdfs;
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** {@code resume}: hands out the files of a dataset again. Works for one whose contract is gone, too. */
 final class ResumeDataset implements Verb {
@@ -20,13 +19,6 @@ final class ResumeDataset implements Verb {
             return Answer.done("'" + Order.shortened(dataset) + "' is not paused: nothing to do");
         }
         hdfs.delete(Layout.pause(dataset));
-        AtomicInteger waiting = new AtomicInteger();
-        hdfs.each(Layout.queue(dataset), child -> {
-            if (child.name().endsWith(".json") && !child.name().startsWith(".")) {
-                waiting.incrementAndGet();
-            }
-        });
-        return Answer.done(dataset + " goes on; " + Words.count(waiting.get(), "file")
-                + (waiting.get() == 1 ? " was" : " were") + " waiting");
+        return Answer.done(dataset + " is resumed; waiting files are processed now");
     }
 }

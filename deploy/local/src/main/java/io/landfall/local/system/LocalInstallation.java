@@ -12,7 +12,6 @@ import io.landfall.local.process.ProcessSpec;
 import io.landfall.local.process.ProcessTable;
 import io.landfall.local.process.RunningProcess;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +21,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The local run, for the commands. */
 public record LocalInstallation(LandfallSystem system) implements Installation {
@@ -104,24 +102,7 @@ public record LocalInstallation(LandfallSystem system) implements Installation {
 
     @Override
     public List<ReportFile> reports() throws IOException {
-        Path outbox = system.settings().path(Setting.OUTBOX);
-        if (!Files.isDirectory(outbox)) {
-            return List.of();
-        }
-        List<ReportFile> reports = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(outbox)) {
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                boolean isRows = outbox.relativize(file)
-                        .startsWith(outbox.relativize(file).getName(0).resolve("rows"));
-                if (!isRows && !file.getFileName().toString().startsWith(".")) {
-                    reports.add(new ReportFile(
-                            outbox.relativize(file).toString(),
-                            Files.size(file),
-                            Files.getLastModifiedTime(file).toInstant()));
-                }
-            }
-        }
-        return reports;
+        return OutboxFiles.reports(system.settings().path(Setting.OUTBOX));
     }
 
     @Override
