@@ -118,7 +118,7 @@ abstract sealed class ColumnEncoder permits NumberColumnEncoder, TextColumnEncod
     abstract void take(ColumnVector vector, int[] selection, int from, int to);
 
     /** Encodes the values of the open page and discards them. */
-    abstract Encoding encode(LittleEndianBuffer out) throws IOException;
+    abstract Encoding encode(LittleEndianBuffer out);
 
     /** Statistics of the open page's values. */
     abstract Statistics<?> statistics();

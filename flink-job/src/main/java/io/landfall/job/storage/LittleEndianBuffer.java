@@ -1,6 +1,5 @@
 package io.landfall.job.storage;
 
-import java.io.OutputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -67,28 +66,13 @@ final class LittleEndianBuffer {
         put(source.bytes, 0, source.used);
     }
 
-    /** A stream that appends to this buffer. */
-    OutputStream stream() {
-        return new OutputStream() {
-            @Override
-            public void write(int value) {
-                putByte(value);
-            }
-
-            @Override
-            public void write(byte[] source, int start, int length) {
-                put(source, start, length);
-            }
-        };
-    }
-
     /** Writes an unsigned integer as a varint. */
-    void putVarInt(int value) {
-        int rest = value;
-        while ((rest & ~0x7F) != 0) {
-            putByte((rest & 0x7F) | 0x80);
+    void putVarInt(long value) {
+        long rest = value;
+        while ((rest & ~0x7FL) != 0) {
+            putByte((int) (rest & 0x7F) | 0x80);
             rest >>>= 7;
         }
-        putByte(rest);
+        putByte((int) rest);
     }
 }

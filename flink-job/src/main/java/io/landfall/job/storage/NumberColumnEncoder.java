@@ -4,8 +4,6 @@ import io.landfall.job.validation.ColumnVector;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
-import org.apache.parquet.bytes.BytesInput;
-import org.apache.parquet.bytes.HeapByteBufferAllocator;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.Encoding;
 import org.apache.parquet.column.page.DictionaryPage;
@@ -13,8 +11,6 @@ import org.apache.parquet.column.statistics.DoubleStatistics;
 import org.apache.parquet.column.statistics.IntStatistics;
 import org.apache.parquet.column.statistics.LongStatistics;
 import org.apache.parquet.column.statistics.Statistics;
-import org.apache.parquet.column.values.delta.DeltaBinaryPackingValuesWriterForInteger;
-import org.apache.parquet.column.values.delta.DeltaBinaryPackingValuesWriterForLong;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 
 /**
@@ -128,7 +124,7 @@ final class NumberColumnEncoder extends ColumnEncoder {
     }
 
     @Override
-    Encoding encode(LittleEndianBuffer out) throws IOException {
+    Encoding encode(LittleEndianBuffer out) {
         if (count == 0) {
             return Encoding.PLAIN;
         }
@@ -161,7 +157,7 @@ final class NumberColumnEncoder extends ColumnEncoder {
      */
     private boolean isWorthIt(int added) {
         long by = (long) added * width + (long) count * idBits() / Byte.SIZE;
-        return by < (kind == PrimitiveTypeName.DOUBLE ? (long) count * width : DeltaPackedSize.bytes(numbers, count));
+        return by < (kind == PrimitiveTypeName.DOUBLE ? (long) count * width : DeltaEncoder.estimate(numbers, count));
     }
 
     private Encoding plain(LittleEndianBuffer out) {
@@ -172,30 +168,9 @@ final class NumberColumnEncoder extends ColumnEncoder {
         return Encoding.PLAIN;
     }
 
-    private Encoding differences(LittleEndianBuffer out) throws IOException {
-        int room = Math.max(64, count * width);
-        if (kind == PrimitiveTypeName.INT32) {
-            try (DeltaBinaryPackingValuesWriterForInteger writer =
-                    new DeltaBinaryPackingValuesWriterForInteger(room, room, new HeapByteBufferAllocator())) {
-                for (int n = 0; n < count; n++) {
-                    writer.writeInteger((int) numbers[n]);
-                }
-                put(writer.getBytes(), out);
-                return writer.getEncoding();
-            }
-        }
-        try (DeltaBinaryPackingValuesWriterForLong writer =
-                new DeltaBinaryPackingValuesWriterForLong(room, room, new HeapByteBufferAllocator())) {
-            for (int n = 0; n < count; n++) {
-                writer.writeLong(numbers[n]);
-            }
-            put(writer.getBytes(), out);
-            return writer.getEncoding();
-        }
-    }
-
-    private static void put(BytesInput source, LittleEndianBuffer out) throws IOException {
-        source.writeAllTo(out.stream());
+    private Encoding differences(LittleEndianBuffer out) {
+        DeltaEncoder.encode(numbers, count, width * Byte.SIZE, out);
+        return Encoding.DELTA_BINARY_PACKED;
     }
 
     @Override

@@ -48,7 +48,7 @@ final class RunLengthEncoder {
 
     /** Encodes a run of the same value. */
     static void encodeRun(int value, int times, int width, LittleEndianBuffer out) {
-        out.putVarInt(times << 1);
+        out.putVarInt((long) times << 1);
         for (int bits = 0; bits < width; bits += Byte.SIZE) {
             out.putByte(value >>> bits);
         }
@@ -60,7 +60,7 @@ final class RunLengthEncoder {
             return;
         }
         int groups = (to - from + GROUP - 1) / GROUP;
-        out.putVarInt((groups << 1) | 1);
+        out.putVarInt(((long) groups << 1) | 1);
         out.reserve(groups * width + Integer.BYTES);
         long pending = 0;
         int bits = 0;
