@@ -11,13 +11,12 @@ import io.landfall.job.landing.Manifest;
 import io.landfall.job.landing.Manifest.Split;
 import io.landfall.job.landing.PinnedContracts;
 import io.landfall.job.landing.QueuePointer;
+import io.landfall.job.landing.RecentManifests;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -26,30 +25,13 @@ final class LandedFiles {
     private static final String STAGE = "parsing";
     private static final String POINTER = ".json";
 
-    /** Each split of a unit needs its manifest, which is long if there are many. */
-    private static final int MANIFESTS_KEPT = 4;
-
     private final Hdfs hdfs;
     private final BatchPool pool = new BatchPool();
     private final PinnedContracts contracts;
-    private final Map<String, Manifest> manifests = new LastUsed();
 
     LandedFiles(JobSettings settings) throws IOException {
         this.hdfs = Hdfs.connect(settings.hdfs());
         this.contracts = new PinnedContracts(hdfs);
-    }
-
-    private static final class LastUsed extends LinkedHashMap<String, Manifest> {
-        private static final long serialVersionUID = 1L;
-
-        LastUsed() {
-            super(16, 0.75f, true);
-        }
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Manifest> eldest) {
-            return size() > MANIFESTS_KEPT;
-        }
     }
 
     /** Where the batches of all that is opened here come from, and go back to. */
@@ -125,19 +107,10 @@ final class LandedFiles {
         }
     }
 
-    private Manifest manifest(String path) throws IOException {
-        Manifest known = manifests.get(path);
-        if (known == null) {
-            known = Manifest.read(hdfs.readExisting(path));
-            manifests.put(path, known);
-        }
-        return known;
-    }
-
     /** Opens a split. If its unit is sealed or can't be read, there is one empty batch. */
     BatchReader open(RangeSplit split) throws IOException {
         try {
-            Manifest manifest = manifest(split.manifest());
+            Manifest manifest = RecentManifests.read(hdfs, split.manifest());
             Split ranges = manifest.splits().get(split.index());
             List<Manifest.FileRange> toRead = manifest.ranges(ranges);
             boolean ofManyFiles = !toRead.get(0)

@@ -17,6 +17,7 @@ import io.landfall.job.landing.FailUnit;
 import io.landfall.job.landing.Hdfs;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.Manifest;
+import io.landfall.job.landing.RecentManifests;
 import io.landfall.job.landing.WriteLedger;
 import io.landfall.job.storage.SplitDone;
 import io.landfall.job.storage.SplitDone.FileResult;
@@ -123,7 +124,7 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
         try {
             List<LedgerEntry> before = hdfs.ledger().entries(done.unit()).orElse(List.of());
             if (before.isEmpty()) {
-                Manifest manifest = Manifest.read(hdfs.readExisting(done.manifest()));
+                Manifest manifest = RecentManifests.read(hdfs, done.manifest());
                 DatasetContract contract = files.contract(manifest);
                 Map<String, FileResult> results = results(known);
                 if (contract.sql().isPresent()) {

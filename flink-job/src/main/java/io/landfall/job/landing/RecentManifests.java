@@ -1,0 +1,54 @@
+package io.landfall.job.landing;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The manifests that this process used last. Each split of a unit and its seal need the same one, which may list thousands of
+ * files. One that was removed or rewritten on HDFS is never answered from memory.
+ */
+public final class RecentManifests {
+    private static final int MOST = 8;
+    private static final Map<Version, Manifest> KEPT = Collections.synchronizedMap(new LastUsed());
+
+    private RecentManifests() {}
+
+    /**
+     * The manifest at a path below the root.
+     *
+     * @throws java.io.FileNotFoundException if there is none
+     * @throws java.io.UncheckedIOException if it is damaged
+     */
+    public static Manifest read(Hdfs hdfs, String path) throws IOException {
+        Optional<Instant> modified = hdfs.modified(path);
+        if (modified.isEmpty()) {
+            return Manifest.read(hdfs.readExisting(path));
+        }
+        Version version = new Version(hdfs.root(), path, modified.get());
+        Manifest manifest = KEPT.get(version);
+        if (manifest == null) {
+            manifest = Manifest.read(hdfs.readExisting(path));
+            KEPT.put(version, manifest);
+        }
+        return manifest;
+    }
+
+    private record Version(String root, String path, Instant modified) {}
+
+    private static final class LastUsed extends LinkedHashMap<Version, Manifest> {
+        private static final long serialVersionUID = 1L;
+
+        LastUsed() {
+            super(16, 0.75f, true);
+        }
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Version, Manifest> eldest) {
+            return size() > MOST;
+        }
+    }
+}
