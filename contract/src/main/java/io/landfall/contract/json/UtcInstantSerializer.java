@@ -9,7 +9,10 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
 
-/** Writes the same text as {@link Instant#toString()}, without its formatter: every event and entry has instants. */
+/**
+ * Writes the same text as {@link Instant#toString()}, without its formatter. Every event and entry has instants; with many small
+ * files, the formatter took 2 % of the TaskManager's time.
+ */
 final class UtcInstantSerializer extends JsonSerializer<Instant> {
     private static final Instant LAST = Instant.parse("9999-12-31T23:59:59Z");
 
@@ -20,7 +23,7 @@ final class UtcInstantSerializer extends JsonSerializer<Instant> {
             return;
         }
         LocalDateTime time = LocalDateTime.ofEpochSecond(instant.getEpochSecond(), 0, ZoneOffset.UTC);
-        // It leaves out seconds that are 0.
+        // LocalDateTime writes 10:15 where Instant writes 10:15:00.
         StringBuilder text = new StringBuilder(30).append(time).append(time.getSecond() == 0 ? ":00" : "");
         int nanos = instant.get(ChronoField.NANO_OF_SECOND);
         if (nanos > 0) {
