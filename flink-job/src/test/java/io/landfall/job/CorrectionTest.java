@@ -149,19 +149,7 @@ class CorrectionTest {
         List<String> after = stored(second);
         assertThat(after).containsAll(before).contains("6|6|0.1|Озеро 1", "2400|2400|0.4|Озеро 400");
         assertThat(after).hasSize(before.size() + 400);
-        String name = "wells.rejects (1).xlsx";
-        RunningJob.await(
-                "the correction's entry", () -> job.entry("wells", name, 1).isPresent());
-        LedgerEntry correction = job.entry("wells", name, 1).orElseThrow();
-        assertThat(correction.status()).isEqualTo(Status.CORRECTION);
-        RunningJob.await(
-                "its event",
-                () -> RunningJob.event(correction.file(), EventType.FILE_CORRECTED)
-                        .isPresent());
-        FileCorrected event = (FileCorrected) RunningJob.event(correction.file(), EventType.FILE_CORRECTED)
-                .orElseThrow()
-                .data();
-        assertThat(event.notes())
+        assertThat(corrected("wells", "wells.rejects (1).xlsx").notes())
                 .containsExactly("410 rows corrected in куст 2026.csv", "куст 2026.csv: 90 rows are as before");
 
         // The corrections belong to the file: they are taken up whenever it is processed again.
@@ -188,6 +176,20 @@ class CorrectionTest {
                 "reprocess",
                 Map.of("dataset", "wells", "fileId", first.file().fileId(), "withoutCorrections", "true"));
         assertThat(stored(job.closed("wells", "куст 2026.csv", 5))).isEqualTo(before);
+    }
+
+    /** Waits for the entry and the event of a file with corrections; they may come after the corrected file is sealed. */
+    private static FileCorrected corrected(String dataset, String name) throws Exception {
+        RunningJob.await(
+                "the entry of " + name, () -> job.entry(dataset, name, 1).isPresent());
+        LedgerEntry entry = job.entry(dataset, name, 1).orElseThrow();
+        assertThat(entry.status()).isEqualTo(Status.CORRECTION);
+        RunningJob.await(
+                "its event",
+                () -> RunningJob.event(entry.file(), EventType.FILE_CORRECTED).isPresent());
+        return (FileCorrected) RunningJob.event(entry.file(), EventType.FILE_CORRECTED)
+                .orElseThrow()
+                .data();
     }
 
     private static List<String> answers(String command) {
