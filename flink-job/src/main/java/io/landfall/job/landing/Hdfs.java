@@ -153,9 +153,12 @@ public final class Hdfs implements ContractFiles {
      * @throws FileNotFoundException with its full path
      */
     public byte[] readExisting(String below) throws IOException {
-        return read(below)
-                .orElseThrow(() -> new FileNotFoundException(
-                        below.isEmpty() ? "its manifest" : path(below).toString()));
+        return read(below).orElseThrow(() -> notFound(below));
+    }
+
+    FileNotFoundException notFound(String below) {
+        return new FileNotFoundException(
+                below.isEmpty() ? "its manifest" : path(below).toString());
     }
 
     /** The ledger on this file system. */

@@ -5,14 +5,13 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The manifests that this process used last. Each split of a unit and its seal need the same one, which may list thousands of
  * files. One that was removed or rewritten on HDFS is never answered from memory.
  */
 public final class RecentManifests {
-    private static final int MOST = 8;
+    private static final int MAX_MANIFESTS = 8;
     private static final Map<Version, Manifest> KEPT = Collections.synchronizedMap(new LastUsed());
 
     private RecentManifests() {}
@@ -24,11 +23,8 @@ public final class RecentManifests {
      * @throws java.io.UncheckedIOException if it is damaged
      */
     public static Manifest read(Hdfs hdfs, String path) throws IOException {
-        Optional<Instant> modified = hdfs.modified(path);
-        if (modified.isEmpty()) {
-            return Manifest.read(hdfs.readExisting(path));
-        }
-        Version version = new Version(hdfs.root(), path, modified.get());
+        Instant modified = hdfs.modified(path).orElseThrow(() -> hdfs.notFound(path));
+        Version version = new Version(hdfs.root(), path, modified);
         Manifest manifest = KEPT.get(version);
         if (manifest == null) {
             manifest = Manifest.read(hdfs.readExisting(path));
@@ -48,7 +44,7 @@ public final class RecentManifests {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Version, Manifest> eldest) {
-            return size() > MOST;
+            return size() > MAX_MANIFESTS;
         }
     }
 }
