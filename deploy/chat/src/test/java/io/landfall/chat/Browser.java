@@ -39,9 +39,11 @@ public final class Browser implements AutoCloseable {
     private static final Logger SELENIUM = Logger.getLogger("org.openqa.selenium");
 
     private final ChromeDriver driver;
+    private final Path profile;
 
-    private Browser(ChromeDriver driver) {
+    private Browser(ChromeDriver driver, Path profile) {
         this.driver = driver;
+        this.profile = profile;
     }
 
     /** The browser and its driver, if this machine has both. */
@@ -97,7 +99,7 @@ public final class Browser implements AutoCloseable {
         driver.executeCdpCommand(
                 "Emulation.setEmulatedMedia",
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
-        return new Browser(driver);
+        return new Browser(driver, profile);
     }
 
     /** The driver, for what the other methods don't do. */
@@ -204,8 +206,15 @@ public final class Browser implements AutoCloseable {
         Files.write(folder.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
     }
 
+    /** Also ends Chromium's helper processes, which could otherwise write into the profile while it is removed. */
     @Override
     public void close() {
+        List<ProcessHandle> helpers = ProcessHandle.current()
+                .descendants()
+                .filter(process -> process.info().commandLine().orElse("").contains("--user-data-dir=" + profile + " "))
+                .flatMap(ProcessHandle::descendants)
+                .toList();
         driver.quit();
+        helpers.forEach(ProcessHandle::destroyForcibly);
     }
 }

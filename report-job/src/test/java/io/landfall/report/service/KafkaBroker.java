@@ -28,8 +28,14 @@ final class KafkaBroker implements AutoCloseable {
     }
 
     static KafkaBroker start(Path folder) throws IOException, InterruptedException {
-        int port = freePort();
-        int controller = freePort();
+        int port;
+        int controller;
+        // Both are open at once, so that they differ.
+        try (ServerSocket first = anyPort();
+                ServerSocket second = anyPort()) {
+            port = first.getLocalPort();
+            controller = second.getLocalPort();
+        }
         Path settings = folder.resolve("server.properties");
         Files.writeString(settings, """
                 process.roles=broker,controller
@@ -97,9 +103,7 @@ final class KafkaBroker implements AutoCloseable {
                 .start();
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
+    private static ServerSocket anyPort() throws IOException {
+        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 }
