@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages of a partition that go on together, one a line. An offset without a message, or whose message is empty, has an
+ * Messages of a partition that are processed together, one per line. An offset without a message, or whose message is empty, has an
  * empty line, so that each message stands in the line of its offset.
  */
 final class MessageRange {

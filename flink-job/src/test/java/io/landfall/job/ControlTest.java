@@ -14,6 +14,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.text.KnownMessages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -149,10 +150,12 @@ class ControlTest {
 
     @Test
     void keepsTheFilesOfAPausedDatasetOnHdfsUntilItGoesOn() throws Exception {
-        assertThat(ask("pause-1", "pause", Map.of("dataset", "held")).outcome()).isEqualTo(Outcome.DONE);
+        String paused = ask("pause-1", "pause", Map.of("dataset", "held")).message();
+        assertThat(KnownMessages.in("ru").translate(paused))
+                .isEqualTo("held приостановлен: новые файлы копируются в HDFS и ждут там");
         assertThat(ask("pause-2", "pause", Map.of("dataset", "held")).message())
-                .startsWith("held is paused since 20")
-                .endsWith("already, by test");
+                .startsWith("held was already paused at 20")
+                .endsWith(" by test");
         drop("held", "h.csv");
         FileRef held = file("held", "h.csv", 1);
         RunningJob.await("its landing", () -> isPublished(held, EventType.FILE_LANDED));

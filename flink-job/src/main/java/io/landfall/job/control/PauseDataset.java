@@ -32,15 +32,13 @@ final class PauseDataset implements Verb {
                 Order.shortened(order.requestedBy()),
                 clock.instant().truncatedTo(ChronoUnit.SECONDS),
                 Order.shortened(order.id()));
+        String paused = dataset + " is paused: new files are copied to HDFS and wait there";
         if (hdfs.writeNew(Layout.pause(dataset), Json.bytes(pause))) {
-            return Answer.done(dataset
-                    + " is paused: its files go on to arrive and to land, and wait on HDFS; those that are being read"
-                    + " go on to their end");
+            return Answer.done(paused);
         }
         Optional<Pause> before = hdfs.read(Layout.pause(dataset)).map(json -> Json.read(json, Pause.class));
-        return Answer.done(dataset + " is paused"
-                + before.filter(there -> !there.command().equals(pause.command()))
-                        .map(there -> " since " + there.since() + " already, by " + there.by())
-                        .orElse(""));
+        return Answer.done(before.filter(there -> !there.command().equals(pause.command()))
+                .map(there -> dataset + " was already paused at " + there.since() + " by " + there.by())
+                .orElse(paused));
     }
 }
