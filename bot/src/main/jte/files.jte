@@ -63,7 +63,7 @@
             <td><a href="/files/${file.file().key()}"><bdi>${file.file().name()}</bdi></a>@if(!file.file().dataset().equals(Layout.NO_DATASET))<small>${file.dataset()}</small>@endif</td>
             <td><span class="state">${texts.get("state." + file.state())}</span>
               @if(file.state().equals("proposed"))
-                <small><a href="/datasets/${file.file().dataset()}">${texts.get("proposal.look")}</a></small>
+                <small><a href="/datasets/${file.file().dataset()}">${texts.get("proposal.review")}</a></small>
               @elseif(file.state().equals("waiting"))
                 <small>${texts.get("waits-for")} <bdi>${texts.said(file.message())}</bdi></small>
               @elseif(file.state().equals("failed"))

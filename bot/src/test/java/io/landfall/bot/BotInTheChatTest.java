@@ -102,13 +102,13 @@ class BotInTheChatTest {
         await(message -> text(message).contains("⏳ Waiting 1 file"));
 
         bot.take(TestEvents.arrived(second));
-        Message gone = await(message -> text(message).contains("Went on as version 2."));
+        Message gone = await(message -> text(message).contains("Replaced by version 2."));
         Message taken = await(message -> text(message).contains("· version 2"));
         chat.sendAsUser(ChatServer.YOU, "/files");
 
         assertThat(gone.messageId()).isEqualTo(waiting.messageId());
         assertThat(taken.messageId()).isNotEqualTo(waiting.messageId());
-        assertThat(text(await(message -> text(message).startsWith("Files")))).contains("went on as version 2");
+        assertThat(text(await(message -> text(message).startsWith("Files")))).contains("replaced by version 2");
     }
 
     @Test
@@ -334,7 +334,7 @@ class BotInTheChatTest {
                 List.of(new EventData.Document("docx", "../secret", 5, SHA_256_OF_HELLO)),
                 Optional.empty()));
 
-        assertThat(text(await(message -> text(message).contains("can't be brought"))))
+        assertThat(text(await(message -> text(message).contains("can't be sent"))))
                 .contains("leads out of the outbox");
         assertThat(fromBot()).allMatch(message -> message.document().isEmpty());
     }

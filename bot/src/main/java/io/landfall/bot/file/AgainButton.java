@@ -12,7 +12,7 @@ import io.landfall.contract.layout.FileRef;
 import java.util.Map;
 import java.util.Optional;
 
-/** The button under a file that was processed: has it processed again, under the contract of now. */
+/** The button under a file that was processed: has it processed again, under the current contract. */
 public final class AgainButton implements ButtonAction {
     static final String WORD = "again";
 

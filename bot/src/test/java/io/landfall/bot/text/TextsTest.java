@@ -22,7 +22,7 @@ class TextsTest {
     private static final Pattern PLACE = Pattern.compile("\\{(\\d)");
 
     @Test
-    void hasEachTextInEachLanguageWithTheSameValues() throws IOException {
+    void hasEachTextOnceInEachLanguageWithTheSameValues() throws IOException {
         Properties english = load("en");
         Properties russian = load("ru");
         assertThat(russian.stringPropertyNames()).isEqualTo(english.stringPropertyNames());
@@ -32,7 +32,15 @@ class TextsTest {
     }
 
     private static Properties load(String language) throws IOException {
-        Properties texts = new Properties();
+        Properties texts = new Properties() {
+            @Override
+            public synchronized Object put(Object key, Object text) {
+                assertThat(get(key))
+                        .as("an earlier text for %s in %s", key, language)
+                        .isNull();
+                return super.put(key, text);
+            }
+        };
         try (Reader reader = new InputStreamReader(
                 Objects.requireNonNull(Texts.class.getResourceAsStream("texts_" + language + ".properties")),
                 StandardCharsets.UTF_8)) {
