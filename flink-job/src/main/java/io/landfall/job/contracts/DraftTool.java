@@ -49,7 +49,7 @@ final class DraftTool {
                 .orElse("");
         if (!dataset.isEmpty() && !dataset.matches("[a-z][a-z0-9-]{0,63}")) {
             throw new WrongInputException(
-                    "--dataset " + dataset + ": must be small letters, digits and -, a letter first");
+                    "--dataset " + dataset + ": must be lowercase letters, digits and -, a letter first");
         }
         String charset = arguments.value("--charset").orElse(CsvDialect.FIND_CHARSET);
         if (!charset.equals(CsvDialect.FIND_CHARSET) && !isCharset(charset)) {

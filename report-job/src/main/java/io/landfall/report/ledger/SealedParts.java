@@ -40,7 +40,7 @@ public final class SealedParts {
      * takes the decimal 1.5 for the number 15, and local time for UTC. All parts that were written under one contract are
      * alike, so the footer of one is read.
      *
-     * @param contractSha256 the contract of now
+     * @param contractSha256 the hash of the current contract
      * @param wanted the columns that the report reads
      */
     public void checkTypes(SparkSession spark, String contractSha256, StructType wanted) {

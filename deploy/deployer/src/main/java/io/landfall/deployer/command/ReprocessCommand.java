@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reprocess",
         description = {
-            "Takes files through the stages again, from their raw copies and under the contract of now, as new generations.",
+            "Takes files through the stages again, from their raw copies and under the current contract, as new generations.",
             "Choose one file, those of some days, or those that were sealed under an older contract.",
             "Exit code 0 if it was done, 1 if it failed or no answer came, 2 if it was refused."
         })

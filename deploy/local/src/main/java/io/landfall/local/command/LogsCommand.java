@@ -41,7 +41,7 @@ final class LogsCommand implements Callable<Integer> {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Go on printing what comes, until Ctrl-C.")
+            description = "Keep printing new lines until Ctrl-C.")
     private boolean follow;
 
     LogsCommand(LocalContext context) {
