@@ -150,8 +150,9 @@ class ControlTest {
 
     @Test
     void keepsTheFilesOfAPausedDatasetOnHdfsUntilItGoesOn() throws Exception {
-        String paused = ask("pause-1", "pause", Map.of("dataset", "held")).message();
-        assertThat(KnownMessages.in("ru").translate(paused))
+        CommandResult paused = ask("pause-1", "pause", Map.of("dataset", "held"));
+        assertThat(paused.outcome()).isEqualTo(Outcome.DONE);
+        assertThat(KnownMessages.in("ru").translate(paused.message()))
                 .isEqualTo("held приостановлен: новые файлы копируются в HDFS и ждут там");
         assertThat(ask("pause-2", "pause", Map.of("dataset", "held")).message())
                 .startsWith("held was already paused at 20")
