@@ -119,6 +119,9 @@ public abstract sealed class ColumnVector {
                 starts = new int[rows];
                 lengths = new int[rows];
             }
+            // Rows that get no text are copied with the others, so they must not point into the batch before.
+            Arrays.fill(starts, 0, rows, 0);
+            Arrays.fill(lengths, 0, rows, 0);
             bytes = shared;
             own = false;
             used = 0;

@@ -94,6 +94,18 @@ class RowValidatorTest {
     }
 
     @Test
+    void convertsTextBehindRowsWithoutAValueWhateverTheBatchBeforeHeld() {
+        DatasetContract contract = contract(RUSSIAN, List.of(NAME, COUNT, SPEED, KIND), List.of());
+        RowValidator validator = new RowValidator(contract);
+        validator.validate(ParsedText.batch(contract, HEADER, ("я".repeat(100) + ";5;1;ток;\n").repeat(3)));
+        TypedBatch batch = validator.validate(ParsedText.batch(contract, HEADER, ";5;1;;\ntorn\nда;5;1;;\n"));
+        assertThat(batch.rejected()).extracting(RejectedRow::rule).containsExactly("required", "columns");
+        ColumnVector.Texts names = (ColumnVector.Texts) batch.column(0);
+        assertThat(new String(names.bytes(), names.start(2), names.length(2), StandardCharsets.UTF_8))
+                .isEqualTo("да");
+    }
+
+    @Test
     void refusesBytesThatAreNoTextOfTheCharset() {
         DatasetContract utf8 = contract(CsvDialect.DEFAULT, List.of(NAME), List.of());
         DatasetContract latin =
