@@ -11,6 +11,10 @@ final class CsvParser {
     private static final byte LF = '\n';
     private static final byte CR = '\r';
     private static final long HIGHEST_BITS = 0x8080808080808080L;
+
+    /** Multiplying by it moves the highest bit of each byte into the highest byte. */
+    private static final long GATHER = 0x0002040810204081L;
+
     private static final long LFS = LF * EightBytes.ONES;
     private static final long CRS = CR * EightBytes.ONES;
 
@@ -164,7 +168,7 @@ final class CsvParser {
         breaks = 0;
     }
 
-    /** {@link #parse}, eight bytes at once: most of them mean nothing. */
+    /** {@link #parse}, 64 bytes at once: most of them mean nothing. */
     @SuppressWarnings("CyclomaticComplexity") // one loop, so that all of its state stays in registers
     private int parseWords(SliceBatch batch, int from, int to, boolean isEnd) {
         byte[] data = batch.data();
@@ -177,16 +181,11 @@ final class CsvParser {
         breaks = 0;
         while (next < to && !batch.isFull()) {
             int base = next;
-            long signs;
-            if (to - next >= Long.BYTES) {
-                signs = signs(EightBytes.at(data, next));
-                next += Long.BYTES;
-            } else {
-                signs = isSign(data[next]) ? 0x80 : 0;
-                next++;
-            }
-            for (; signs != 0; signs &= signs - 1) {
-                int at = base + (Long.numberOfTrailingZeros(signs) >>> 3);
+            next += Math.min(Long.SIZE, to - base);
+            long signs = next - base == Long.SIZE ? signs(data, base) : lastSigns(data, base, to);
+            while (signs != 0) {
+                int at = base + Long.numberOfTrailingZeros(signs);
+                signs &= signs - 1;
                 byte sign = data[at];
                 if (sign == delimiter) {
                     field(batch, field++, fieldStart, at, quoted);
@@ -218,8 +217,8 @@ final class CsvParser {
                     quoted = ((long) (closing - at - 1) << 1) | (escaped ? 1 : 0);
                     int end = fieldEnd(data, closing + 1, to);
                     malformed |= end > closing + 1;
-                    next = end;
-                    break;
+                    signs = end < next ? signs & (-1L << (end - base)) : 0;
+                    next = Math.max(next, end);
                 }
             }
         }
@@ -242,17 +241,34 @@ final class CsvParser {
         }
     }
 
-    private boolean isSign(byte b) {
-        return b == delimiter || b == LF || b == CR || b == quote;
+    /**
+     * A bit for each of 64 bytes, set if the byte means something. With a loop for each word, the processor would
+     * mispredict its end for almost every field.
+     */
+    private long signs(byte[] data, int from) {
+        long signs = 0;
+        for (int i = 0; i < Long.SIZE; i += Long.BYTES) {
+            long word = EightBytes.at(data, from + i);
+            long low = word & ~HIGHEST_BITS;
+            long others = ((low ^ delimiters) + ~HIGHEST_BITS)
+                    & ((low ^ quotes) + ~HIGHEST_BITS)
+                    & ((low ^ LFS) + ~HIGHEST_BITS)
+                    & ((low ^ CRS) + ~HIGHEST_BITS);
+            signs |= ((~(others | word) & HIGHEST_BITS) * GATHER) >>> (Long.SIZE - Long.BYTES) << i;
+        }
+        return signs;
     }
 
-    /** The highest bit of each byte of a word that means something. */
-    private long signs(long word) {
-        long others = EightBytes.nonZero(word ^ delimiters)
-                & EightBytes.nonZero(word ^ quotes)
-                & EightBytes.nonZero(word ^ LFS)
-                & EightBytes.nonZero(word ^ CRS);
-        return ~others & HIGHEST_BITS;
+    /** {@link #signs} of fewer than 64 bytes. */
+    private long lastSigns(byte[] data, int from, int to) {
+        long signs = 0;
+        for (int i = from; i < to; i++) {
+            byte b = data[i];
+            if (b == delimiter || b == LF || b == CR || b == quote) {
+                signs |= 1L << (i - from);
+            }
+        }
+        return signs;
     }
 
     /** The quote that closes the field, or -1 if it isn't there or may still be the first half of a doubled one. */

@@ -1,5 +1,7 @@
 package io.landfall.job.storage;
 
+import java.util.Arrays;
+
 /**
  * Parquet's DELTA_BINARY_PACKED encoding, for a whole page at once. Its blocks have the same size as those of parquet-java.
  *
@@ -50,22 +52,21 @@ final class DeltaEncoder {
                 differences[n] = ((numbers[from + n] - numbers[from + n - 1]) << unused) >> unused;
                 least = Math.min(least, differences[n]);
             }
-            for (int n = 0; n < BLOCK; n++) {
-                differences[n] = n < length ? differences[n] - least : 0;
-            }
+            Arrays.fill(differences, length, BLOCK, least);
             out.putVarInt(zigZag(least));
-            putBlock(differences, out);
+            putBlock(differences, least, out);
         }
     }
 
     /** Writes the widths of the miniblocks, then their values. Those behind the last value have the width 0 and take no room. */
-    private static void putBlock(long[] values, LittleEndianBuffer out) {
+    private static void putBlock(long[] values, long least, LittleEndianBuffer out) {
         int widthsAt = out.size();
         out.putInt(0);
         int widths = 0;
         for (int from = 0; from < BLOCK; from += MINIBLOCK) {
             long all = 0;
             for (int n = from; n < from + MINIBLOCK; n++) {
+                values[n] -= least;
                 all |= values[n];
             }
             widths |= width(all) << (from / MINIBLOCK * Byte.SIZE);

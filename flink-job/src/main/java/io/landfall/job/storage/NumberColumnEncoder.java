@@ -88,8 +88,10 @@ final class NumberColumnEncoder extends ColumnEncoder {
         int behind = count - from;
         for (int n = from; n < to; n++) {
             double value = values[selection[n]];
-            low = Math.min(low, value);
-            high = Math.max(high, value);
+            if (!(value > low && value < high)) { // rare, and much cheaper than min and max of doubles
+                low = Math.min(low, value);
+                high = Math.max(high, value);
+            }
             numbers[behind + n] = Double.doubleToRawLongBits(value);
         }
         count = behind + to;
@@ -131,10 +133,16 @@ final class NumberColumnEncoder extends ColumnEncoder {
         if (useDictionary) {
             int known = dictionary.size();
             int[] ids = scratch().numbers();
-            if (dictionary.ids(numbers, count, ids) && isWorthIt(dictionary.size() - known)) {
+            boolean constant = minimum == maximum;
+            if (dictionary.ids(numbers, constant ? 1 : count, ids)
+                    && (constant || isWorthIt(dictionary.size() - known))) {
                 int idBits = idBits();
                 out.putByte(idBits);
-                RunLengthEncoder.encode(ids, count, idBits, out);
+                if (constant) {
+                    RunLengthEncoder.encodeRun(ids[0], count, idBits, out);
+                } else {
+                    RunLengthEncoder.encode(ids, count, idBits, out);
+                }
                 beginPage();
                 return Encoding.RLE_DICTIONARY;
             }

@@ -113,9 +113,11 @@ final class TextColumnEncoder extends ColumnEncoder {
         if (seenIn.length < dictionary.size()) {
             seenIn = Arrays.copyOf(seenIn, Math.max(dictionary.size(), seenIn.length * 2));
         }
-        for (int n = 0; n < count; n++) {
+        int unseen = dictionary.size();
+        for (int n = 0; n < count && unseen > 0; n++) {
             int id = ids[n];
             if (seenIn[id] != page) {
+                unseen--;
                 seenIn[id] = page;
                 bound(dictionary.bytes(), dictionary.start(id), dictionary.length(id));
             }

@@ -7,6 +7,10 @@ import java.util.Arrays;
 /** A dictionary of texts, stored in one array. Ids are assigned in order of appearance. */
 final class TextDictionary {
     private static final int LONGEST_SEARCH = 64;
+    private static final int NO_ID = -1;
+
+    /** Up to this length the table is kept almost empty, since each collision costs a mispredicted branch. */
+    private static final int SPARSE_LENGTH = 8_192;
 
     private final int limitBytes;
     private byte[] bytes = new byte[1_024];
@@ -57,31 +61,50 @@ final class TextDictionary {
      * @return how many texts have an id; fewer than all if the dictionary is full or there are too many collisions
      */
     int ids(ColumnVector.Texts texts, int[] selection, int from, int to, int[] ids, int at) {
+        int behind = at - from;
+        int n = atFirstSlot(texts, selection, from, to, ids, behind);
+        while (n < to) {
+            int id = id(texts.bytes(), texts.start(selection[n]), texts.length(selection[n]));
+            if (id == NO_ID) {
+                break;
+            }
+            ids[behind + n] = id;
+            n = atFirstSlot(texts, selection, n + 1, to, ids, behind);
+        }
+        return n - from;
+    }
+
+    /** Finds ids for as long as texts are short and in their first slot. Returns the index of the first other text. */
+    private int atFirstSlot(ColumnVector.Texts texts, int[] selection, int from, int to, int[] ids, int behind) {
         byte[] source = texts.bytes();
-        long[] places = table;
-        int mask = places.length - 2;
         for (int n = from; n < to; n++) {
             int row = selection[n];
-            int start = texts.start(row);
             int length = texts.length(row);
-            long key = EightBytes.key(source, start, length);
+            if (length >= Long.BYTES) {
+                return n;
+            }
+            long key = EightBytes.key(source, texts.start(row), length);
             int place = place(key);
-            long id = places[place + 1];
-            while (id != 0 && !(places[place] == key && isSame((int) id - 1, key, source, start, length))) {
-                place = (place + 2) & mask;
-                id = places[place + 1];
+            long id = table[place + 1];
+            if (id == 0 || table[place] != key) {
+                return n;
             }
-            if (id == 0) {
-                if (!add(source, start, length, key, place)) {
-                    return n - from;
-                }
-                places = table;
-                mask = places.length - 2;
-                id = size;
-            }
-            ids[at + n - from] = (int) id - 1;
+            ids[behind + n] = (int) id - 1;
         }
-        return to - from;
+        return to;
+    }
+
+    /** The id of a text, which is added if it is new. */
+    private int id(byte[] source, int start, int length) {
+        long key = EightBytes.key(source, start, length);
+        int place = place(key);
+        for (long id = table[place + 1]; id != 0; id = table[place + 1]) {
+            if (table[place] == key && isSame((int) id - 1, key, source, start, length)) {
+                return (int) id - 1;
+            }
+            place = (place + 2) & (table.length - 2);
+        }
+        return add(source, start, length, key, place) ? size - 1 : NO_ID;
     }
 
     private int place(long key) {
@@ -110,7 +133,7 @@ final class TextDictionary {
         size++;
         table[place] = key;
         table[place + 1] = size;
-        if (size * 4 > table.length) {
+        if (size * (table.length < SPARSE_LENGTH ? 32 : 4) > table.length) {
             grow();
         }
         return true;

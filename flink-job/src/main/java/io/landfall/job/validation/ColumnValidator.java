@@ -8,6 +8,7 @@ import io.landfall.job.parsing.SliceBatch;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.LongStream;
 
 /**
  * Checks one column of a batch in one loop. Common notations are parsed here; all other values are passed to
@@ -144,7 +145,11 @@ abstract sealed class ColumnValidator {
     }
 
     private static final class LongValues extends ColumnValidator {
-        private static final long[] POWERS_OF_TEN = {1, 10, 100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000};
+        /** A long holds every number with this many digits. */
+        private static final int DIGITS = 18;
+
+        private static final long[] POWERS_OF_TEN =
+                LongStream.iterate(1, power -> power * 10).limit(DIGITS + 1).toArray();
 
         private final ShortNumberParser number;
         private final int scale;
@@ -156,7 +161,7 @@ abstract sealed class ColumnValidator {
             this.number = new ShortNumberParser(dialect.decimalSeparator());
             int digits = column.type() instanceof ColumnType.Decimal decimal ? decimal.precision() : Long.SIZE;
             this.scale = column.type() instanceof ColumnType.Decimal decimal ? decimal.scale() : 0;
-            long largest = digits < 18 ? BigDecimal.TEN.pow(digits).longValueExact() - 1 : Long.MAX_VALUE;
+            long largest = digits < DIGITS ? BigDecimal.TEN.pow(digits).longValueExact() - 1 : Long.MAX_VALUE;
             this.minimum = Math.max(rules.minimumLong(), -largest);
             this.maximum = Math.min(rules.maximumLong(), largest);
         }
@@ -172,7 +177,9 @@ abstract sealed class ColumnValidator {
                     boolean read =
                             isLiteral(slice) && number.parse(data, SliceBatch.start(slice), SliceBatch.length(slice));
                     int missing = scale - number.scale();
-                    boolean fits = missing >= 0 && missing < POWERS_OF_TEN.length;
+                    boolean fits = missing >= 0
+                            && missing <= DIGITS
+                            && Math.abs(number.mantissa()) < POWERS_OF_TEN[DIGITS - missing];
                     long value = fits ? number.mantissa() * POWERS_OF_TEN[missing] : 0;
                     if (read && fits && value >= minimum && value <= maximum) {
                         target.set(row, value);

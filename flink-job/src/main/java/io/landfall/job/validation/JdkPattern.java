@@ -1,12 +1,14 @@
 package io.landfall.job.validation;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
  * Matches short texts with java.util.regex, which is ten times faster than RE2/J. It is used only where both engines
- * agree, and where backtracking and recursion are bounded.
+ * agree, and where backtracking and recursion are bounded. Not thread-safe.
  */
 final class JdkPattern {
     private static final int LONGEST = 128;
@@ -18,10 +20,11 @@ final class JdkPattern {
     /** Nested classes, intersections and octal escapes, which RE2 interprets differently. */
     private static final Pattern READ_DIFFERENTLY = Pattern.compile("\\[[^\\]]*\\[|&&|\\\\\\d");
 
-    private final Pattern pattern;
+    private final Counted text = new Counted();
+    private final Matcher matcher;
 
     private JdkPattern(Pattern pattern) {
-        this.pattern = pattern;
+        this.matcher = pattern.matcher("");
     }
 
     /** Compiles an RE2 pattern, if java.util.regex interprets it in the same way. */
@@ -38,21 +41,22 @@ final class JdkPattern {
     }
 
     /** Whether the whole text matches; empty if RE2/J must decide. */
-    Optional<Boolean> matches(String text) {
-        if (text.length() > LONGEST || !isPlain(text)) {
+    Optional<Boolean> matches(byte[] bytes, int start, int length) {
+        if (length > LONGEST || !isPlain(bytes, start, start + length)) {
             return Optional.empty();
         }
+        text.begin(bytes, start, length);
         try {
-            return Optional.of(pattern.matcher(new Counted(text)).matches());
+            return Optional.of(matcher.reset(text).matches());
         } catch (TooManyStepsException e) {
             return Optional.empty();
         }
     }
 
     /** Whether a text is printable ASCII. The engines differ in their classification of other characters. */
-    private static boolean isPlain(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+    private static boolean isPlain(byte[] bytes, int from, int to) {
+        for (int i = from; i < to; i++) {
+            if (bytes[i] < ' ' || bytes[i] > '~') {
                 return false;
             }
         }
@@ -67,13 +71,16 @@ final class JdkPattern {
         }
     }
 
-    /** A text that throws an exception after a number of character reads. */
+    /** An ASCII text that throws an exception after a number of character reads. */
     private static final class Counted implements CharSequence {
-        private final String text;
+        private final byte[] bytes = new byte[LONGEST];
+        private int length;
         private int steps;
 
-        Counted(String text) {
-            this.text = text;
+        void begin(byte[] source, int start, int count) {
+            System.arraycopy(source, start, bytes, 0, count);
+            length = count;
+            steps = 0;
         }
 
         @Override
@@ -81,22 +88,22 @@ final class JdkPattern {
             if (++steps > MOST_STEPS) {
                 throw new TooManyStepsException();
             }
-            return text.charAt(index);
+            return (char) bytes[index];
         }
 
         @Override
         public int length() {
-            return text.length();
+            return length;
         }
 
         @Override
         public CharSequence subSequence(int start, int end) {
-            return text.subSequence(start, end);
+            return toString().substring(start, end);
         }
 
         @Override
         public String toString() {
-            return text;
+            return new String(bytes, 0, length, StandardCharsets.US_ASCII);
         }
     }
 }

@@ -45,7 +45,7 @@ final class PatternRule {
     }
 
     private boolean evaluate(byte[] bytes, int start, int length) {
-        String text = new String(bytes, start, length, charset);
-        return quick.flatMap(way -> way.matches(text)).orElseGet(() -> pattern.matches(text));
+        Optional<Boolean> known = quick.isPresent() ? quick.get().matches(bytes, start, length) : Optional.empty();
+        return known.isPresent() ? known.get() : pattern.matches(new String(bytes, start, length, charset));
     }
 }

@@ -1,6 +1,7 @@
 package io.landfall.job.validation;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -61,11 +62,17 @@ public record RejectedRow(long row, long line, List<Fault> faults, String raw) {
 
     /** Keys of all faults. */
     public String keys() {
-        return faults.stream().map(Fault::key).collect(Collectors.joining(", "));
+        return joined(Fault::key, ", ");
     }
 
     /** What is wrong with the row, for its sender. */
     public String reason() {
-        return faults.stream().map(Fault::reason).collect(Collectors.joining("; "));
+        return joined(Fault::reason, "; ");
+    }
+
+    private String joined(Function<Fault, String> text, String separator) {
+        return faults.size() == 1
+                ? text.apply(first())
+                : faults.stream().map(text).collect(Collectors.joining(separator));
     }
 }

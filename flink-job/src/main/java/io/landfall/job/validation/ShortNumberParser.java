@@ -3,12 +3,14 @@ package io.landfall.job.validation;
 import io.landfall.format.text.EightBytes;
 
 /**
- * Fast path for numbers of at most eight characters after an optional sign: processes all bytes as one 64-bit word,
+ * Fast path for numbers of at most 16 characters after an optional sign: processes all bytes as one or two 64-bit words,
  * without a loop. Returns false for other notations, such as blanks or exponents, which {@link NumberParser} handles.
  */
 final class ShortNumberParser {
-    private static final int LONGEST = Long.BYTES;
-    private static final double[] POWERS_OF_TEN = {1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7};
+    private static final int LONGEST = 2 * Long.BYTES;
+    private static final double[] POWERS_OF_TEN = {
+        1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15
+    };
     private static final long ZEROS = '0' * EightBytes.ONES;
     private static final long HIGH_HALVES = 0xF0F0F0F0F0F0F0F0L;
 
@@ -16,6 +18,7 @@ final class ShortNumberParser {
     private long magnitude;
     private int sign;
     private int scale;
+    private boolean hasSeparator;
 
     ShortNumberParser(char decimalSeparator) {
         this.separators = decimalSeparator * EightBytes.ONES;
@@ -31,7 +34,7 @@ final class ShortNumberParser {
         return scale;
     }
 
-    /** Its value, correctly rounded. */
+    /** Its value, correctly rounded: a number with a separator has at most 15 digits, which a double holds exactly. */
     double value() {
         double value = magnitude / POWERS_OF_TEN[scale];
         return sign == 0 ? value : -value;
@@ -45,12 +48,33 @@ final class ShortNumberParser {
         if (digits < 1 || digits > LONGEST || from + Long.BYTES > bytes.length) {
             return false;
         }
+        return digits <= Long.BYTES ? parseWord(bytes, from, digits) : parseTwoWords(bytes, from, digits - Long.BYTES);
+    }
+
+    /** Parses some characters and eight more. */
+    private boolean parseTwoWords(byte[] bytes, int from, int frontLength) {
+        if (!parseWord(bytes, from, frontLength)) {
+            return false;
+        }
+        long front = magnitude;
+        int frontScale = hasSeparator ? scale + Long.BYTES : 0;
+        if (!parseWord(bytes, from + frontLength, Long.BYTES) || (hasSeparator && frontScale > 0)) {
+            return false;
+        }
+        magnitude += front * (hasSeparator ? 10_000_000 : 100_000_000);
+        scale += frontScale;
+        return true;
+    }
+
+    /** Parses one to eight characters. */
+    private boolean parseWord(byte[] bytes, int from, int digits) {
         // shifts out the bytes after the number and fills with zeros
         int unused = Long.SIZE - digits * Byte.SIZE;
         long word = EightBytes.at(bytes, from) << unused;
         long separator = EightBytes.zeros(word ^ separators);
         int behind = 0;
-        if (separator != 0) {
+        hasSeparator = separator != 0;
+        if (hasSeparator) {
             int bit = Long.numberOfTrailingZeros(separator) + 1;
             behind = Long.SIZE - bit;
             long above = bit == Long.SIZE ? 0 : -1L << bit;

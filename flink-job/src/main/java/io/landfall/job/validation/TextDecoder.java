@@ -3,7 +3,6 @@ package io.landfall.job.validation;
 import io.landfall.format.text.EightBytes;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
@@ -15,10 +14,13 @@ import java.nio.charset.StandardCharsets;
  */
 final class TextDecoder {
     private final Charset charset;
+    private final boolean isUtf8;
     private final CharsetDecoder strict;
+    private final CharBuffer shortText = CharBuffer.allocate(256);
 
     TextDecoder(Charset charset) {
         this.charset = charset;
+        this.isUtf8 = charset.equals(StandardCharsets.UTF_8);
         this.strict = charset.newDecoder()
                 .onMalformedInput(CodingErrorAction.REPORT)
                 .onUnmappableCharacter(CodingErrorAction.REPORT);
@@ -30,18 +32,21 @@ final class TextDecoder {
             vector.set(row, bytes, start, length);
             return true;
         }
-        try {
-            CharBuffer text = strict.decode(ByteBuffer.wrap(bytes, start, length));
-            if (charset.equals(StandardCharsets.UTF_8)) {
-                vector.set(row, bytes, start, length);
-            } else {
-                byte[] utf8 = text.toString().getBytes(StandardCharsets.UTF_8);
-                vector.set(row, utf8, 0, utf8.length);
-            }
-            return true;
-        } catch (CharacterCodingException e) {
-            return false; // invalid text: the row goes to quarantine
+        int most = (int) Math.ceil(length * (double) strict.maxCharsPerByte());
+        CharBuffer text = most <= shortText.capacity() ? shortText.clear() : CharBuffer.allocate(most);
+        if (strict.reset()
+                .decode(ByteBuffer.wrap(bytes, start, length), text, true)
+                .isError()) {
+            return false;
         }
+        if (isUtf8) {
+            vector.set(row, bytes, start, length);
+        } else {
+            strict.flush(text);
+            byte[] utf8 = text.flip().toString().getBytes(StandardCharsets.UTF_8);
+            vector.set(row, utf8, 0, utf8.length);
+        }
+        return true;
     }
 
     /** Decodes a text for messages, with replacement characters for invalid bytes. */

@@ -8,6 +8,9 @@ import java.util.List;
 final class TextSet {
     private static final int LENGTHS = Long.SIZE - 1;
 
+    /** A small set gets many free slots, since each collision costs a mispredicted branch. */
+    private static final int SPARSE_SLOTS = 1_023;
+
     private final byte[][] table;
 
     /** {@link EightBytes#key} of the text in each slot. */
@@ -19,7 +22,8 @@ final class TextSet {
     private final long lengths;
 
     TextSet(List<String> words, Charset charset) {
-        int bits = Math.max(1, Integer.SIZE - Integer.numberOfLeadingZeros(words.size() * 2));
+        int slots = Math.max(words.size() * 2, Math.min(words.size() * 32, SPARSE_SLOTS));
+        int bits = Math.max(1, Integer.SIZE - Integer.numberOfLeadingZeros(slots));
         this.table = new byte[1 << bits][];
         this.keys = new long[table.length];
         this.shift = Long.SIZE - bits;

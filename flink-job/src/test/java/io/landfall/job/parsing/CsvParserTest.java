@@ -50,14 +50,15 @@ class CsvParserTest {
     void searchesWordsAsItSearchesBytes() {
         Random random = new Random(SEED);
         for (int round = 0; round < 20_000; round++) {
-            byte[] bytes = new byte[random.nextInt(80)];
+            String signs = "abc,,\"\"\n\r;\u00FF\u008A\u008D\u00AC\u00A2\0" + "x".repeat(random.nextInt(100));
+            byte[] bytes = new byte[random.nextInt(400)];
             for (int i = 0; i < bytes.length; i++) {
-                bytes[i] = (byte) "abc,,\"\"\n\r;\u00FF\u008A\u008D".charAt(random.nextInt(13));
+                bytes[i] = (byte) signs.charAt(random.nextInt(signs.length()));
             }
             int from = random.nextInt(bytes.length + 1);
             int to = from + random.nextInt(bytes.length - from + 1);
             boolean isEnd = random.nextBoolean();
-            SliceBatch words = new SliceBatch(CONTEXT, bytes, 2, 1 + random.nextInt(9), 1);
+            SliceBatch words = new SliceBatch(CONTEXT, bytes, 2, 1 + random.nextInt(40), 1);
             SliceBatch single = new SliceBatch(CONTEXT, bytes, 2, words.capacity(), 1);
             CsvParser byWords = parser();
             CsvParser byBytes = parser();

@@ -49,13 +49,14 @@ class CuratedPartTest {
             column("kind", new ColumnType.Text(), true),
             column("word", new ColumnType.Text(), false),
             column("own", new ColumnType.Text(), true),
+            column("steady", new ColumnType.Int64(), false),
             column("never", new ColumnType.Text(), false),
             column("nil", new ColumnType.Int64(), false));
 
     private static final String TYPES = "{'id': 'BIGINT', 'few': 'BIGINT', 'many': 'DOUBLE', 'some': 'DOUBLE',"
             + " 'small': 'DECIMAL(5,2)', 'large': 'DECIMAL(18,4)', 'yes': 'BOOLEAN', 'sure': 'BOOLEAN',"
             + " 'day': 'DATE', 'moment': 'TIMESTAMP', 'clock': 'TIME', 'kind': 'VARCHAR', 'word': 'VARCHAR', 'own': 'VARCHAR',"
-            + " 'never': 'VARCHAR', 'nil': 'BIGINT'}";
+            + " 'steady': 'BIGINT', 'never': 'VARCHAR', 'nil': 'BIGINT'}";
 
     @TempDir
     private Path folder;
@@ -120,6 +121,7 @@ class CuratedPartTest {
                 List.of("ok", "warn", "a kind of more than eight bytes").get(random.nextInt(3)),
                 random.nextInt(6) == 0 ? "" : "слово " + random.nextInt(lateChange ? 100_000 : 30),
                 "row " + row + " of " + Long.toHexString(random.nextLong()),
+                row % 11 == 10 ? "" : String.valueOf(row / 45_000 - 7),
                 "",
                 "");
         return String.join(",", fields);

@@ -67,6 +67,13 @@ class FastPathTest {
             "+",
             "-.",
             "1.2.3",
+            "1.2345678.9",
+            "1,2345678,9",
+            ".12345678",
+            "12345678.",
+            "1234a6789.5",
+            "9007199254740993",
+            "-999999999999.999",
             "1,2,3",
             "12.3456",
             "12,3456",
@@ -139,10 +146,10 @@ class FastPathTest {
         long bad = 0;
         for (int round = 0; round < ROUNDS; round++) {
             DatasetContract contract = contract(random);
-            String rows = rows(random, contract);
-            SliceBatch batch = ParsedText.batch(
-                    contract, contract.columns().stream().map(Column::source).toList(), rows);
-            TypedBatch fast = new RowValidator(contract.columns(), contract.csv(), List.of(), true).validate(batch);
+            SliceBatch batch = batch(random, contract);
+            RowValidator used = new RowValidator(contract.columns(), contract.csv(), List.of(), true);
+            used.validate(batch(random, contract)); // which must leave no trace
+            TypedBatch fast = used.validate(batch);
             TypedBatch slow = new RowValidator(contract.columns(), contract.csv(), List.of(), false).validate(batch);
             String as = "round " + round + " seed " + SEED;
             assertThat(fast.rejected()).as(as).isEqualTo(slow.rejected());
@@ -217,7 +224,7 @@ class FastPathTest {
         return ContractsOf.table(dialect, columns);
     }
 
-    private static String rows(Random random, DatasetContract contract) {
+    private static SliceBatch batch(Random random, DatasetContract contract) {
         StringBuilder text = new StringBuilder();
         for (int row = 0; row < ROWS; row++) {
             for (int c = 0; c < contract.columns().size(); c++) {
@@ -225,7 +232,8 @@ class FastPathTest {
             }
             text.append('\n');
         }
-        return text.toString();
+        return ParsedText.batch(
+                contract, contract.columns().stream().map(Column::source).toList(), text.toString());
     }
 
     private static String value(Random random) {
@@ -233,7 +241,7 @@ class FastPathTest {
             return VALUES.get(random.nextInt(VALUES.size()));
         }
         StringBuilder number = new StringBuilder(random.nextInt(3) == 0 ? "-" : "");
-        for (int digits = 1 + random.nextInt(9); digits > 0; digits--) {
+        for (int digits = 1 + random.nextInt(18); digits > 0; digits--) {
             number.append((char) ('0' + random.nextInt(10)));
         }
         if (random.nextBoolean()) {

@@ -66,7 +66,7 @@ public final class EightBytes {
     public static boolean areAscii(byte[] bytes, int from, int to) {
         int i = from;
         long all = 0;
-        for (; to - i >= Long.BYTES; i += Long.BYTES) {
+        for (; i <= to - Long.BYTES; i += Long.BYTES) {
             all |= at(bytes, i);
         }
         int rest = 0;
