@@ -11,6 +11,8 @@ final class DelimitedReader implements BatchReader {
     /** Below the size from which the garbage collector treats an array as a case of its own. */
     private static final int BLOCK = 400 << 10;
 
+    private static final int LEAST_ROWS = 64;
+
     private final RangeContext context;
     private final BatchPool pool;
     private final CsvParser parser;
@@ -54,7 +56,7 @@ final class DelimitedReader implements BatchReader {
     @Override
     public SliceBatch next() throws IOException {
         while (true) {
-            int capacity = BatchReader.capacity(columns, (end - offset) / Math.max(2, context.fields()) + 1);
+            int capacity = BatchReader.capacity(columns, expectedRows() + 1);
             SliceBatch batch = pool.batch(context, block, columns, capacity, nextRow);
             if (ascii) {
                 batch.markAscii();
@@ -76,6 +78,12 @@ final class DelimitedReader implements BatchReader {
             pool.giveBack(batch);
             fill();
         }
+    }
+
+    /** The most rows that the rest of the block can hold. Those of a small file are far fewer, and landing counted them. */
+    private int expectedRows() {
+        long counted = context.range().firstRow() + context.range().rows() - nextRow;
+        return (int) Math.min((end - offset) / Math.max(2, context.fields()), Math.max(LEAST_ROWS, counted));
     }
 
     /** Keeps the record that isn't whole yet, and reads as much again, at least a block. */

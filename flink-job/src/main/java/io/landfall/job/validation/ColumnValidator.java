@@ -131,8 +131,10 @@ abstract sealed class ColumnValidator {
             for (int row = 0; row < batch.rows(); row++) {
                 if (!broken.contains(row)) {
                     long slice = slices[row];
-                    boolean read =
-                            isLiteral(slice) && number.parse(data, SliceBatch.start(slice), SliceBatch.length(slice));
+                    int start = SliceBatch.start(slice);
+                    int length = SliceBatch.length(slice);
+                    boolean read = isLiteral(slice)
+                            && (number.parse(data, start, length) || number.parseLonger(data, start, length));
                     double value = number.value();
                     if (read && value >= minimum && value <= maximum) {
                         target.set(row, value);
@@ -174,8 +176,10 @@ abstract sealed class ColumnValidator {
             for (int row = 0; row < batch.rows(); row++) {
                 if (!broken.contains(row)) {
                     long slice = slices[row];
-                    boolean read =
-                            isLiteral(slice) && number.parse(data, SliceBatch.start(slice), SliceBatch.length(slice));
+                    int start = SliceBatch.start(slice);
+                    int length = SliceBatch.length(slice);
+                    boolean read = isLiteral(slice)
+                            && (number.parse(data, start, length) || number.parseLonger(data, start, length));
                     int missing = scale - number.scale();
                     boolean fits = missing >= 0
                             && missing <= DIGITS

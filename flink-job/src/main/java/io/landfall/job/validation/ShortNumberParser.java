@@ -7,7 +7,6 @@ import io.landfall.format.text.EightBytes;
  * without a loop. Returns false for other notations, such as blanks or exponents, which {@link NumberParser} handles.
  */
 final class ShortNumberParser {
-    private static final int LONGEST = 2 * Long.BYTES;
     private static final double[] POWERS_OF_TEN = {
         1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15
     };
@@ -18,7 +17,6 @@ final class ShortNumberParser {
     private long magnitude;
     private int sign;
     private int scale;
-    private boolean hasSeparator;
 
     ShortNumberParser(char decimalSeparator) {
         this.separators = decimalSeparator * EightBytes.ONES;
@@ -40,41 +38,46 @@ final class ShortNumberParser {
         return sign == 0 ? value : -value;
     }
 
-    /** Parses a number. Returns false if it is invalid or has another notation. */
-    boolean parse(byte[] bytes, int start, int length) {
-        sign = length > 0 && bytes[start] == '-' ? 1 : 0;
-        int from = start + sign;
-        int digits = length - sign;
-        if (digits < 1 || digits > LONGEST || from + Long.BYTES > bytes.length) {
+    /**
+     * Parses a number of 9 to 16 characters after its sign. Returns false for all others. It is not a part of
+     * {@link #parse}, which would then be too large to be inlined.
+     */
+    boolean parseLonger(byte[] bytes, int start, int length) {
+        int back = start + length - Long.BYTES;
+        if (length <= Long.BYTES || bytes[back] == '-' || !parse(bytes, start, back - start)) {
             return false;
         }
-        return digits <= Long.BYTES ? parseWord(bytes, from, digits) : parseTwoWords(bytes, from, digits - Long.BYTES);
-    }
-
-    /** Parses some characters and eight more. */
-    private boolean parseTwoWords(byte[] bytes, int from, int frontLength) {
-        if (!parseWord(bytes, from, frontLength)) {
-            return false;
-        }
+        int frontSign = sign;
         long front = magnitude;
-        int frontScale = hasSeparator ? scale + Long.BYTES : 0;
-        if (!parseWord(bytes, from + frontLength, Long.BYTES) || (hasSeparator && frontScale > 0)) {
+        int frontScale = hasSeparator(bytes, start, back) ? scale + Long.BYTES : 0;
+        boolean inBack = hasSeparator(bytes, back, back + Long.BYTES);
+        if ((inBack && frontScale > 0) || !parse(bytes, back, Long.BYTES)) {
             return false;
         }
-        magnitude += front * (hasSeparator ? 10_000_000 : 100_000_000);
+        sign = frontSign;
+        magnitude += front * (inBack ? 10_000_000 : 100_000_000);
         scale += frontScale;
         return true;
     }
 
-    /** Parses one to eight characters. */
-    private boolean parseWord(byte[] bytes, int from, int digits) {
+    private boolean hasSeparator(byte[] bytes, int from, int to) {
+        return EightBytes.indexOf((byte) separators, bytes, from, to) < to;
+    }
+
+    /** Parses a number of at most eight characters after its sign. Returns false if it is invalid or has another notation. */
+    boolean parse(byte[] bytes, int start, int length) {
+        sign = length > 0 && bytes[start] == '-' ? 1 : 0;
+        int from = start + sign;
+        int digits = length - sign;
+        if (digits < 1 || digits > Long.BYTES || from + Long.BYTES > bytes.length) {
+            return false;
+        }
         // shifts out the bytes after the number and fills with zeros
         int unused = Long.SIZE - digits * Byte.SIZE;
         long word = EightBytes.at(bytes, from) << unused;
         long separator = EightBytes.zeros(word ^ separators);
         int behind = 0;
-        hasSeparator = separator != 0;
-        if (hasSeparator) {
+        if (separator != 0) {
             int bit = Long.numberOfTrailingZeros(separator) + 1;
             behind = Long.SIZE - bit;
             long above = bit == Long.SIZE ? 0 : -1L << bit;
