@@ -11,7 +11,8 @@ import org.apache.hadoop.fs.FSDataOutputStream;
 
 /** Copies one input to HDFS in one read: bytes, hashes, and whatever else looks at the bytes on their way. */
 final class CopyFile {
-    private static final int BLOCK = 1 << 20;
+    /** Small enough to stay in the processor's cache while it is hashed, written and scanned. */
+    private static final int BLOCK = 256 << 10;
 
     private final Inputs inputs;
     private final Hdfs hdfs;
@@ -21,7 +22,7 @@ final class CopyFile {
         this.hdfs = hdfs;
     }
 
-    /** Looks at the bytes while they go by, block by block; the first block holds at least 1 MB or the whole file. */
+    /** Looks at the bytes while they go by, block by block; the first block holds 256 KB or the whole file. */
     interface Witness {
         void see(byte[] block, int length);
 

@@ -2,7 +2,7 @@ package io.landfall.job.landing;
 
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.format.source.UnreadableFileException;
-import io.landfall.format.text.EightBytes;
+import io.landfall.format.text.SignFinder;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -22,9 +22,6 @@ final class RecordScanner {
     private static final byte[] UTF_8_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
     private static final byte LF = '\n';
     private static final byte CR = '\r';
-    private static final long LFS = LF * EightBytes.ONES;
-    private static final long CRS = CR * EightBytes.ONES;
-    private static final long HIGHEST_BITS = 0x8080808080808080L;
 
     /** Equal to no byte. */
     private static final int NO_BYTE = 256;
@@ -37,10 +34,10 @@ final class RecordScanner {
     private final byte[] trailerPrefix;
     private final boolean unitsLine;
 
-    /** Whether only delimiter, quote and line ends mean anything in rows, so that text can be searched a word at a time. */
+    /** Whether only delimiter, quote and line ends mean anything in rows, so that {@link SignFinder} can search. */
     private final boolean byWords;
 
-    private final long quotes;
+    private final SignFinder finder;
     private final long rangeBytes;
     private final int entry;
     private final int firstIndex;
@@ -92,7 +89,7 @@ final class RecordScanner {
                 .map(trailer -> trailer.prefix().getBytes(Charset.forName(dialect.charset())))
                 .orElse(new byte[0]);
         this.byWords = escape == NO_BYTE && comment == NO_BYTE && trailerPrefix.length == 0;
-        this.quotes = quote == NO_BYTE ? LFS : quote * EightBytes.ONES;
+        this.finder = new SignFinder(quote == NO_BYTE ? LF : (byte) quote, LF);
         this.rangeBytes = rangeBytes;
         this.entry = entry;
         this.firstIndex = firstIndex;
@@ -149,48 +146,44 @@ final class RecordScanner {
             }
         }
         int end = offset + length;
-        for (int i = from; i < end; i++) {
-            i = passOver(bytes, i, end);
-            if (i < end) {
-                take(bytes[i]);
-            }
+        while (from < end && !onlySignsMatter()) {
+            take(bytes[from++]);
         }
+        scanSigns(bytes, from, end);
     }
 
-    /** Passes over bytes of rows that change nothing, eight at a time; gives the next one that may. */
-    private int passOver(byte[] bytes, int from, int end) throws UnreadableFileException {
-        boolean firstIsKnown = rows > rowsBeforeRange || !ranges.isEmpty();
-        if (!byWords || phase != Phase.ROWS || !firstIsKnown || place == Place.AFTER_QUOTE) {
-            return from;
-        }
-        int at = from;
-        long signs = 0;
-        while (end - at >= Long.BYTES) {
-            signs = signs(EightBytes.at(bytes, at));
-            if (signs != 0) {
-                break;
-            }
-            at += Long.BYTES;
-        }
-        at += signs == 0 ? 0 : Long.numberOfTrailingZeros(signs) >>> 3;
-        if (at > from) {
-            position += at - from;
-            afterCr = false;
-            if (place != Place.IN_QUOTES) {
-                place = bytes[at - 1] == delimiter ? Place.FIELD_START : Place.IN_FIELD;
-            }
-            if (position - recordStart > MAX_RECORD_BYTES) {
-                throw tooLong();
-            }
-        }
-        return at;
+    /** Whether the header and the first row, whose bytes are kept, are over. */
+    private boolean onlySignsMatter() {
+        return byWords && phase == Phase.ROWS && (rows > rowsBeforeRange || !ranges.isEmpty());
     }
 
-    /** The highest bit of each byte of a word that may end a record, a line or a quoted field. */
-    private long signs(long word) {
-        long others =
-                EightBytes.nonZero(word ^ quotes) & EightBytes.nonZero(word ^ LFS) & EightBytes.nonZero(word ^ CRS);
-        return ~others & HIGHEST_BITS;
+    /** Takes the quotes and line ends, and passes over the bytes between them. */
+    private void scanSigns(byte[] bytes, int from, int end) throws UnreadableFileException {
+        finder.begin(bytes, end);
+        int next = from;
+        for (int base = from; base < end; base += SignFinder.WIDTH) {
+            for (long signs = finder.signs(base); signs != 0; signs &= signs - 1) {
+                int at = base + Long.numberOfTrailingZeros(signs);
+                passOver(bytes, next, at);
+                take(bytes[at]);
+                next = at + 1;
+            }
+        }
+        passOver(bytes, next, end);
+    }
+
+    private void passOver(byte[] bytes, int from, int to) throws UnreadableFileException {
+        if (to == from) {
+            return;
+        }
+        position += to - from;
+        afterCr = false;
+        if (place != Place.IN_QUOTES) {
+            place = bytes[to - 1] == delimiter ? Place.FIELD_START : Place.IN_FIELD;
+        }
+        if (position - recordStart > MAX_RECORD_BYTES) {
+            throw tooLong();
+        }
     }
 
     private void passMark() {

@@ -1,7 +1,7 @@
 package io.landfall.job.parsing;
 
 import io.landfall.contract.dataset.CsvDialect;
-import io.landfall.format.text.EightBytes;
+import io.landfall.format.text.SignFinder;
 
 /**
  * Finds the fields of delimited records in a block of bytes, by the same grammar that landing cut the file by. Makes no
@@ -10,13 +10,6 @@ import io.landfall.format.text.EightBytes;
 final class CsvParser {
     private static final byte LF = '\n';
     private static final byte CR = '\r';
-    private static final long HIGHEST_BITS = 0x8080808080808080L;
-
-    /** Multiplying by it moves the highest bit of each byte into the highest byte. */
-    private static final long GATHER = 0x0002040810204081L;
-
-    private static final long LFS = LF * EightBytes.ONES;
-    private static final long CRS = CR * EightBytes.ONES;
 
     /** Equal to no byte. */
     private static final int NO_BYTE = 256;
@@ -29,11 +22,10 @@ final class CsvParser {
     private final int comment;
     private final int[] columnOfField;
 
-    /** Whether only delimiter, quote and line ends mean anything, so that text can be searched a word at a time. */
+    /** Whether only delimiter, quote and line ends mean anything, so that text can be searched by {@link SignFinder}. */
     private final boolean byWords;
 
-    private final long delimiters;
-    private final long quotes;
+    private final SignFinder finder;
     private long line;
     private boolean afterCr;
 
@@ -56,8 +48,7 @@ final class CsvParser {
         this.comment = sign(dialect.comment());
         this.columnOfField = columnOfField.clone();
         this.byWords = escape == NO_BYTE && comment == NO_BYTE && delimiter < 0x80;
-        this.delimiters = delimiter * EightBytes.ONES;
-        this.quotes = quote == NO_BYTE ? delimiters : quote * EightBytes.ONES;
+        this.finder = new SignFinder((byte) delimiter, quote == NO_BYTE ? LF : (byte) quote);
         this.line = firstLine;
     }
 
@@ -179,10 +170,11 @@ final class CsvParser {
         boolean malformed = false;
         int next = from;
         breaks = 0;
+        finder.begin(data, to);
         while (next < to && !batch.isFull()) {
             int base = next;
-            next += Math.min(Long.SIZE, to - base);
-            long signs = next - base == Long.SIZE ? signs(data, base) : lastSigns(data, base, to);
+            next += Math.min(SignFinder.WIDTH, to - base);
+            long signs = finder.signs(base);
             while (signs != 0) {
                 int at = base + Long.numberOfTrailingZeros(signs);
                 signs &= signs - 1;
@@ -239,36 +231,6 @@ final class CsvParser {
                 batch.field(columnOfField[field], start + 1, (int) (quoted >>> 1), (quoted & 1) != 0);
             }
         }
-    }
-
-    /**
-     * A bit for each of 64 bytes, set if the byte means something. With a loop for each word, the processor would
-     * mispredict its end for almost every field.
-     */
-    private long signs(byte[] data, int from) {
-        long signs = 0;
-        for (int i = 0; i < Long.SIZE; i += Long.BYTES) {
-            long word = EightBytes.at(data, from + i);
-            long low = word & ~HIGHEST_BITS;
-            long others = ((low ^ delimiters) + ~HIGHEST_BITS)
-                    & ((low ^ quotes) + ~HIGHEST_BITS)
-                    & ((low ^ LFS) + ~HIGHEST_BITS)
-                    & ((low ^ CRS) + ~HIGHEST_BITS);
-            signs |= ((~(others | word) & HIGHEST_BITS) * GATHER) >>> (Long.SIZE - Long.BYTES) << i;
-        }
-        return signs;
-    }
-
-    /** {@link #signs} of fewer than 64 bytes. */
-    private long lastSigns(byte[] data, int from, int to) {
-        long signs = 0;
-        for (int i = from; i < to; i++) {
-            byte b = data[i];
-            if (b == delimiter || b == LF || b == CR || b == quote) {
-                signs |= 1L << (i - from);
-            }
-        }
-        return signs;
     }
 
     /** The quote that closes the field, or -1 if it isn't there or may still be the first half of a doubled one. */

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.LongStream;
 
 /**
- * Checks one column of a batch in one loop. Common notations are parsed here; all other values are passed to
+ * Checks one column of a batch. Common notations are parsed here; all other values are passed to
  * {@link ColumnRules}, which handles every notation and decides which rule is broken.
  *
  * <p>Each type has its own loop on purpose. A shared loop would need a virtual call per value, which the JIT compiler
@@ -67,7 +67,21 @@ abstract sealed class ColumnValidator {
     }
 
     /** Checks all rows without an earlier violation, and fills the vector. */
-    abstract void check(SliceBatch batch, int column, ColumnVector vector, RowViolations broken);
+    final void check(SliceBatch batch, int column, ColumnVector vector, RowViolations broken) {
+        int row = takeCommon(batch, column, 0, vector, broken);
+        while (row < batch.rows()) {
+            checkSlowly(batch, column, row, vector, broken);
+            row = takeCommon(batch, column, row + 1, vector, broken);
+        }
+    }
+
+    /**
+     * Takes valid values in common notations, and skips rows with a violation. The loop ends at any other value, since a
+     * call in it would keep the JIT compiler from holding its state in registers.
+     *
+     * @return the row of that value, or the number of rows
+     */
+    abstract int takeCommon(SliceBatch batch, int column, int from, ColumnVector vector, RowViolations broken);
 
     /** Whether a field has no escapes and is not a null word. */
     final boolean isLiteral(long slice) {
@@ -83,7 +97,7 @@ abstract sealed class ColumnValidator {
     }
 
     /** Checks one row with {@link ColumnRules}. */
-    final void checkSlowly(SliceBatch batch, int column, int row, ColumnVector vector, RowViolations broken) {
+    private void checkSlowly(SliceBatch batch, int column, int row, ColumnVector vector, RowViolations broken) {
         String rule;
         if (batch.isEscaped(column, row)) {
             byte[] plain = fields.unescaped(batch, column, row);
@@ -102,12 +116,14 @@ abstract sealed class ColumnValidator {
         }
 
         @Override
-        void check(SliceBatch batch, int column, ColumnVector vector, RowViolations broken) {
-            for (int row = 0; row < batch.rows(); row++) {
+        int takeCommon(SliceBatch batch, int column, int from, ColumnVector vector, RowViolations broken) {
+            int rows = batch.rows();
+            for (int row = from; row < rows; row++) {
                 if (!broken.contains(row)) {
-                    checkSlowly(batch, column, row, vector, broken);
+                    return row;
                 }
             }
+            return rows;
         }
     }
 
@@ -124,11 +140,12 @@ abstract sealed class ColumnValidator {
         }
 
         @Override
-        void check(SliceBatch batch, int column, ColumnVector vector, RowViolations broken) {
+        int takeCommon(SliceBatch batch, int column, int from, ColumnVector vector, RowViolations broken) {
             ColumnVector.Doubles target = (ColumnVector.Doubles) vector;
             byte[] data = batch.data();
             long[] slices = batch.slices(column);
-            for (int row = 0; row < batch.rows(); row++) {
+            int rows = batch.rows();
+            for (int row = from; row < rows; row++) {
                 if (!broken.contains(row)) {
                     long slice = slices[row];
                     int start = SliceBatch.start(slice);
@@ -139,10 +156,11 @@ abstract sealed class ColumnValidator {
                     if (read && value >= minimum && value <= maximum) {
                         target.set(row, value);
                     } else {
-                        checkSlowly(batch, column, row, vector, broken);
+                        return row;
                     }
                 }
             }
+            return rows;
         }
     }
 
@@ -169,11 +187,12 @@ abstract sealed class ColumnValidator {
         }
 
         @Override
-        void check(SliceBatch batch, int column, ColumnVector vector, RowViolations broken) {
+        int takeCommon(SliceBatch batch, int column, int from, ColumnVector vector, RowViolations broken) {
             ColumnVector.Longs target = (ColumnVector.Longs) vector;
             byte[] data = batch.data();
             long[] slices = batch.slices(column);
-            for (int row = 0; row < batch.rows(); row++) {
+            int rows = batch.rows();
+            for (int row = from; row < rows; row++) {
                 if (!broken.contains(row)) {
                     long slice = slices[row];
                     int start = SliceBatch.start(slice);
@@ -188,39 +207,45 @@ abstract sealed class ColumnValidator {
                     if (read && fits && value >= minimum && value <= maximum) {
                         target.set(row, value);
                     } else {
-                        checkSlowly(batch, column, row, vector, broken);
+                        return row;
                     }
                 }
             }
+            return rows;
         }
     }
 
     private static final class BooleanValues extends ColumnValidator {
-        private static final long TRUE = EightBytes.upToSeven("true".getBytes(StandardCharsets.US_ASCII), 0, 4);
-        private static final long FALSE = EightBytes.upToSeven("false".getBytes(StandardCharsets.US_ASCII), 0, 5);
+        /** By the lowest bit of their length, since a branch on the value would often be mispredicted. */
+        private static final long[] WORDS = {
+            EightBytes.upToSeven("true".getBytes(StandardCharsets.US_ASCII), 0, 4),
+            EightBytes.upToSeven("false".getBytes(StandardCharsets.US_ASCII), 0, 5)
+        };
 
         BooleanValues(ColumnRules rules, FieldUnquoter fields, CsvDialect dialect) {
             super(rules, fields, dialect);
         }
 
         @Override
-        void check(SliceBatch batch, int column, ColumnVector vector, RowViolations broken) {
+        int takeCommon(SliceBatch batch, int column, int from, ColumnVector vector, RowViolations broken) {
             ColumnVector.Longs target = (ColumnVector.Longs) vector;
             byte[] data = batch.data();
             long[] slices = batch.slices(column);
-            for (int row = 0; row < batch.rows(); row++) {
+            int rows = batch.rows();
+            for (int row = from; row < rows; row++) {
                 if (!broken.contains(row)) {
                     long slice = slices[row];
                     int length = SliceBatch.length(slice);
-                    boolean usual = (length == 4 || length == 5) && isLiteral(slice);
+                    boolean usual = (length | 1) == 5 && isLiteral(slice);
                     long word = usual ? EightBytes.upToSeven(data, SliceBatch.start(slice), length) : 0;
-                    if (word == TRUE || word == FALSE) {
-                        target.set(row, word == TRUE ? 1 : 0);
+                    if (word == WORDS[length & 1]) {
+                        target.set(row, 5 - length);
                     } else {
-                        checkSlowly(batch, column, row, vector, broken);
+                        return row;
                     }
                 }
             }
+            return rows;
         }
     }
 
@@ -239,11 +264,12 @@ abstract sealed class ColumnValidator {
         }
 
         @Override
-        void check(SliceBatch batch, int column, ColumnVector vector, RowViolations broken) {
+        int takeCommon(SliceBatch batch, int column, int from, ColumnVector vector, RowViolations broken) {
             ColumnVector.Longs target = (ColumnVector.Longs) vector;
             byte[] data = batch.data();
             long[] slices = batch.slices(column);
-            for (int row = 0; row < batch.rows(); row++) {
+            int rows = batch.rows();
+            for (int row = from; row < rows; row++) {
                 if (!broken.contains(row)) {
                     long slice = slices[row];
                     int start = SliceBatch.start(slice);
@@ -261,10 +287,11 @@ abstract sealed class ColumnValidator {
                     if (read && value >= minimum && value <= maximum) {
                         target.set(row, value);
                     } else {
-                        checkSlowly(batch, column, row, vector, broken);
+                        return row;
                     }
                 }
             }
+            return rows;
         }
     }
 
@@ -280,12 +307,13 @@ abstract sealed class ColumnValidator {
         }
 
         @Override
-        void check(SliceBatch batch, int column, ColumnVector vector, RowViolations broken) {
+        int takeCommon(SliceBatch batch, int column, int from, ColumnVector vector, RowViolations broken) {
             ColumnVector.Texts target = (ColumnVector.Texts) vector;
             byte[] data = batch.data();
             long[] slices = batch.slices(column);
             boolean ascii = batch.isAscii();
-            for (int row = 0; row < batch.rows(); row++) {
+            int rows = batch.rows();
+            for (int row = from; row < rows; row++) {
                 if (!broken.contains(row)) {
                     long slice = slices[row];
                     int start = SliceBatch.start(slice);
@@ -298,10 +326,11 @@ abstract sealed class ColumnValidator {
                     if (usual) {
                         target.set(row, data, start, length);
                     } else {
-                        checkSlowly(batch, column, row, vector, broken);
+                        return row;
                     }
                 }
             }
+            return rows;
         }
     }
 }

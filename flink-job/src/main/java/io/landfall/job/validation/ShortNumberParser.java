@@ -1,15 +1,19 @@
 package io.landfall.job.validation;
 
 import io.landfall.format.text.EightBytes;
+import java.util.stream.DoubleStream;
 
 /**
  * Fast path for numbers of at most 16 characters after an optional sign: processes all bytes as one or two 64-bit words,
  * without a loop. Returns false for other notations, such as blanks or exponents, which {@link NumberParser} handles.
  */
 final class ShortNumberParser {
-    private static final double[] POWERS_OF_TEN = {
-        1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15
-    };
+    /** 1, -1, 10, -10 and so on: a branch on the sign would often be mispredicted. */
+    private static final double[] SIGNED_POWERS_OF_TEN = DoubleStream.iterate(1, power -> power * 10)
+            .limit(16)
+            .flatMap(power -> DoubleStream.of(power, -power))
+            .toArray();
+
     private static final long ZEROS = '0' * EightBytes.ONES;
     private static final long HIGH_HALVES = 0xF0F0F0F0F0F0F0F0L;
 
@@ -34,8 +38,7 @@ final class ShortNumberParser {
 
     /** Its value, correctly rounded: a number with a separator has at most 15 digits, which a double holds exactly. */
     double value() {
-        double value = magnitude / POWERS_OF_TEN[scale];
-        return sign == 0 ? value : -value;
+        return magnitude / SIGNED_POWERS_OF_TEN[2 * scale + sign];
     }
 
     /**
@@ -66,7 +69,10 @@ final class ShortNumberParser {
 
     /** Parses a number of at most eight characters after its sign. Returns false if it is invalid or has another notation. */
     boolean parse(byte[] bytes, int start, int length) {
-        sign = length > 0 && bytes[start] == '-' ? 1 : 0;
+        if (length == 0) {
+            return false;
+        }
+        sign = (((bytes[start] & 0xFF) ^ '-') - 1) >>> 31; // 1 for a minus, without a branch
         int from = start + sign;
         int digits = length - sign;
         if (digits < 1 || digits > Long.BYTES || from + Long.BYTES > bytes.length) {

@@ -8,6 +8,7 @@ import io.landfall.format.source.UnreadableFileException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordScannerTest {
     private static final long SEED = 20260102;
+
+    /** With comments, the scanner looks at every byte. The texts of the tests have none. */
+    private static final CsvDialect BYTE_BY_BYTE = new CsvDialect(
+            "UTF-8",
+            ',',
+            '"',
+            CsvDialect.NONE,
+            '#',
+            CsvDialect.DEFAULT.header(),
+            '.',
+            CsvDialect.NONE,
+            List.of(),
+            Optional.empty());
 
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n", "\r"})
@@ -60,15 +74,15 @@ class RecordScannerTest {
             }
             byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
             int rangeBytes = 1 + random.nextInt(60);
-            assertThat(found(bytes, rangeBytes, bytes.length))
+            assertThat(found(CsvDialect.DEFAULT, bytes, rangeBytes, 1 + random.nextInt(2 * bytes.length)))
                     .as("round %s seed %s: %s", round, SEED, text)
-                    .isEqualTo(found(bytes, rangeBytes, 1));
+                    .isEqualTo(found(BYTE_BY_BYTE, bytes, rangeBytes, 1));
         }
     }
 
-    /** What is found, or said, when so many bytes come at once; a single one is never a word. */
-    private static String found(byte[] bytes, int rangeBytes, int step) {
-        RecordScanner scanner = new RecordScanner(CsvDialect.DEFAULT, rangeBytes);
+    /** What is found, or said, when so many bytes come at once. */
+    private static String found(CsvDialect dialect, byte[] bytes, int rangeBytes, int step) {
+        RecordScanner scanner = new RecordScanner(dialect, rangeBytes);
         try {
             for (int from = 0; from < bytes.length; from += step) {
                 scanner.scan(bytes, from, Math.min(step, bytes.length - from));
