@@ -7,6 +7,7 @@ import io.landfall.bench.contestant.Outcome;
 import io.landfall.bench.data.BenchCase;
 import io.landfall.bench.data.CaseData;
 import io.landfall.bench.data.Generator;
+import io.landfall.bench.measure.DiskCache;
 import io.landfall.bench.measure.FlameGraph;
 import io.landfall.bench.result.Agreement;
 import io.landfall.bench.result.BenchmarkTable;
@@ -27,7 +28,6 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** Generates the data, runs the contestants in turns, and checks what each of them stored. */
 public final class Bench implements Closeable {
@@ -134,7 +134,7 @@ public final class Bench implements Closeable {
             throws IOException, InterruptedException, SQLException {
         ContestantProcess worker = worker(kind);
         Path output = freshOutput(kind);
-        settleDisk();
+        DiskCache.flush();
         Outcome outcome = worker.run(data, output);
         ParquetDigest.Rows good = ParquetDigest.ofRows(outcome.good(), data.contract());
         Map<String, Long> rejects = ParquetDigest.ofRejects(outcome.bad());
@@ -166,15 +166,6 @@ public final class Bench implements Closeable {
         workers.put(kind, started);
         terminal.say(terminal.dim("  %s is ready after %.1f s".formatted(kind.word(), seconds(begin))));
         return started;
-    }
-
-    /** Flushes the disk cache, so that the next run does not pay for the writes of the one before. */
-    private static void settleDisk() throws InterruptedException {
-        try {
-            new ProcessBuilder("sync").start().waitFor(60, TimeUnit.SECONDS);
-        } catch (IOException e) {
-            return; // not every system has this command
-        }
     }
 
     private void log(RunResult result) {

@@ -52,7 +52,7 @@ public final class BenchmarkTable {
             boolean isOurs = summary.contestant().equals(ContestantSummary.OURS);
             rows.add(row(summary, isOurs ? Optional.empty() : ours));
             if (isOurs && summary.further().containsKey("dropToSealedSeconds")) {
-                rows.add(dropRow(summary));
+                rows.add(dropRow(summary, summaries));
             }
         }
         return rows;
@@ -79,7 +79,7 @@ public final class BenchmarkTable {
     }
 
     /** Landfall's time from drop to seal, including the settle time. */
-    private static List<String> dropRow(ContestantSummary summary) {
+    private static List<String> dropRow(ContestantSummary summary, List<ContestantSummary> summaries) {
         Spread wall = summary.further().get("dropToSealedSeconds");
         Spread cpu = summary.further().get("dropToSealedCpuSeconds");
         Spread settle = summary.further().get("settleSeconds");
@@ -92,7 +92,19 @@ public final class BenchmarkTable {
                 "",
                 "",
                 "",
-                "");
+                wall == null || settle == null ? "" : dropTarget(summary, wall.median() - settle.median(), summaries));
+    }
+
+    private static String dropTarget(ContestantSummary ours, double seconds, List<ContestantSummary> summaries) {
+        RatioLimit limit = RatioLimit.FROM_DROP;
+        return ContestantSummary.ofCase(summaries, ours.caseName()).stream()
+                .filter(other -> other.caseName().equals(limit.caseName())
+                        && other.contestant().equals(limit.contestant()))
+                .map(other -> seconds / other.wall().median())
+                .map(ratio -> "without settling %s × DuckDB, ≤ %s %s"
+                        .formatted(ratio(ratio), ratio(limit.wall()), ratio <= limit.wall() ? "held" : "missed"))
+                .findFirst()
+                .orElse("");
     }
 
     private static String target(ContestantSummary summary, double wallRatio, double cpuRatio) {

@@ -12,6 +12,9 @@ import java.util.Optional;
  * @param cpu largest ratio of the CPU times, if there is such a limit
  */
 public record RatioLimit(String caseName, String contestant, double wall, Optional<Double> cpu) {
+    /** The limit from the drop to the seal, without the settle time. */
+    static final RatioLimit FROM_DROP = new RatioLimit("big", "duckdb", 0.55, Optional.empty());
+
     private static final List<RatioLimit> LIMITS = List.of(
             new RatioLimit("big", "duckdb", 0.8, Optional.of(0.9)),
             new RatioLimit("big", "plain", 1.8, Optional.empty()),

@@ -4,6 +4,7 @@ import io.landfall.bench.contestant.Contestant;
 import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.bench.contestant.Outcome;
 import io.landfall.bench.data.CaseData;
+import io.landfall.bench.measure.DiskCache;
 import io.landfall.bench.measure.ProcessMeter;
 import io.landfall.contract.event.EventData.FileSealed;
 import io.landfall.local.process.FolderTree;
@@ -83,7 +84,9 @@ public final class LandfallContestant implements Contestant {
             Pass landedToSealed = landedToSealed(data);
             List<FileSealed> sealed = events.sealedFiles();
             fetch(sealed, output);
-            cleanUp(dataset);
+            // HDFS deletes in the background, so the first pass is removed from there only after the second.
+            FolderTree.remove(system.inbox().resolve(dataset));
+            DiskCache.flush();
             Pass dropToSealed = dropToSealed(data);
             requireSame(sealed, events.sealedFiles());
             cleanUp(dataset);
