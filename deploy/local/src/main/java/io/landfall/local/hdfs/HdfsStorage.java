@@ -59,6 +59,9 @@ public record HdfsStorage(Path data, Ports ports) {
                         "1",
                         "dfs.client.read.shortcircuit",
                         "true",
+                        // unlike the default of 1 MB, this stays in the processor's cache between checksum and copy
+                        "dfs.client.read.shortcircuit.buffer.size",
+                        "131072",
                         // the newer way passes files over a domain socket, which needs Hadoop's native library
                         "dfs.client.use.legacy.blockreader.local",
                         "true")));
