@@ -6,14 +6,12 @@ import io.landfall.job.landing.Inputs.Input;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.Optional;
 import org.apache.hadoop.fs.FSDataOutputStream;
 
 /** Copies one input to HDFS in one read: bytes, hashes, and whatever else looks at the bytes on their way. */
 final class CopyFile {
-    /** Small enough to stay in the processor's cache while it is hashed, written and scanned. */
-    private static final int BLOCK = 256 << 10;
-
     private final Inputs inputs;
     private final Hdfs hdfs;
 
@@ -63,21 +61,26 @@ final class CopyFile {
             throws IOException, InaccessibleException {
         MessageDigest sha256 = Hashes.digest("SHA-256");
         Optional<MessageDigest> md5 = withMd5 ? Optional.of(Hashes.digest("MD5")) : Optional.empty();
+        List<MessageDigest> digests = md5.map(second -> List.of(sha256, second)).orElse(List.of(sha256));
         org.apache.hadoop.fs.Path temporary = hdfs.temporary(target);
         boolean whole = false;
         try {
             long copied = 0;
             try (InputStream in = inputs.open(input);
-                    FSDataOutputStream out = hdfs.create(temporary)) {
-                byte[] block = new byte[BLOCK];
-                for (int length = read(in, block); length > 0 && copied <= input.bytes(); length = read(in, block)) {
-                    sha256.update(block, 0, length);
-                    int seen = length;
-                    md5.ifPresent(digest -> digest.update(block, 0, seen));
+                    FSDataOutputStream out = hdfs.create(temporary);
+                    BlockHasher hasher = new BlockHasher(digests)) {
+                while (copied <= input.bytes()) {
+                    byte[] block = hasher.emptyBlock();
+                    int length = read(in, block);
+                    if (length == 0) {
+                        break;
+                    }
+                    hasher.add(block, length);
                     out.write(block, 0, length);
                     copied += length;
                     witness.see(block, length);
                 }
+                hasher.finish();
                 out.hsync();
             }
             whole = copied == input.bytes() && inputs.isUnchanged(input);
