@@ -95,8 +95,9 @@ public final class Pipeline {
                 parsed.map(new ValidateRows()).uid("validate-rows").name("Validate rows");
         DataStream<TypedBatch> preprocessed =
                 validated.map(new PreprocessRows()).uid("preprocess-rows").name("Preprocess rows");
-        DataStream<SplitDone> stored =
-                preprocessed.process(new StoreRows(settings)).uid("store-rows").name("Store Parquet");
+        DataStream<SplitDone> stored = preprocessed
+                .transform("Store Parquet", JsonTypeInformation.of(SplitDone.class), new StoreRows(settings))
+                .uid("store-rows");
 
         DataStream<StageEvent> sealed = stored.keyBy(SplitDone::key, Types.STRING)
                 .process(new SealUnit(settings))

@@ -2,27 +2,27 @@ package io.landfall.job.storage;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.job.landing.Hdfs;
 import io.landfall.job.validation.TypedBatch;
 import java.io.IOException;
-import org.apache.hadoop.fs.Path;
+import org.apache.flink.core.fs.FSDataOutputStream;
 import org.apache.parquet.column.ParquetProperties;
 import org.apache.parquet.hadoop.ParquetFileWriter;
-import org.apache.parquet.hadoop.util.HadoopOutputFile;
+import org.apache.parquet.io.DelegatingPositionOutputStream;
+import org.apache.parquet.io.OutputFile;
+import org.apache.parquet.io.PositionOutputStream;
 import org.apache.parquet.schema.MessageType;
 
 /**
  * Writes good rows column by column: values go from the batch's arrays to our encoders, whole pages to parquet-java,
  * which packs them and writes indexes and footer. The same batches always give the same bytes.
  */
-final class CuratedPart implements AutoCloseable {
+final class CuratedPart {
     /** A range is tens of megabytes of text, and so one row group; this only guards the memory. */
     static final long ROW_GROUP_BYTES = 128L << 20;
 
     private static final ParquetProperties PROPERTIES =
             ParquetProperties.builder().build();
 
-    private final Path path;
     private final MessageType schema;
     private final SnappyPageCompressor compressor = new SnappyPageCompressor();
     private final ParquetFileWriter writer;
@@ -30,12 +30,12 @@ final class CuratedPart implements AutoCloseable {
     private final RowGroup group;
     private final FooterRows rows = new FooterRows();
 
-    CuratedPart(Hdfs hdfs, RowGroupPool groups, Path temporary, DatasetContract contract) throws IOException {
+    /** Writes to a stream, and closes it at the end. */
+    CuratedPart(FSDataOutputStream out, RowGroupPool groups, DatasetContract contract) throws IOException {
         this.groups = groups;
-        this.path = temporary;
         this.schema = PartSchema.curated(contract);
         this.writer = new ParquetFileWriter(
-                HadoopOutputFile.fromPath(temporary, hdfs.configuration()),
+                new StreamFile(out),
                 schema,
                 ParquetFileWriter.Mode.CREATE,
                 ROW_GROUP_BYTES,
@@ -46,10 +46,6 @@ final class CuratedPart implements AutoCloseable {
         writer.start();
         this.group = groups.take(schema);
         group.begin(compressor, PROPERTIES);
-    }
-
-    Path path() {
-        return path;
     }
 
     /** Rows so far. */
@@ -77,8 +73,31 @@ final class CuratedPart implements AutoCloseable {
         groups.giveBack(group);
     }
 
-    @Override
-    public void close() throws IOException {
-        writer.close();
+    /** A stream as parquet-java wants it. */
+    private record StreamFile(FSDataOutputStream stream) implements OutputFile {
+        @Override
+        public PositionOutputStream create(long blockSize) {
+            return new DelegatingPositionOutputStream(stream) {
+                @Override
+                public long getPos() throws IOException {
+                    return stream().getPos();
+                }
+            };
+        }
+
+        @Override
+        public PositionOutputStream createOrOverwrite(long blockSize) {
+            return create(blockSize);
+        }
+
+        @Override
+        public boolean supportsBlockSize() {
+            return false;
+        }
+
+        @Override
+        public long defaultBlockSize() {
+            return 0;
+        }
     }
 }

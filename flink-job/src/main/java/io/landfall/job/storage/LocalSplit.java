@@ -11,12 +11,14 @@ import java.time.LocalDate;
 
 /** Stores the rows of a file outside of HDFS, with the same result as the only split of a landed one. */
 public final class LocalSplit implements AutoCloseable {
+    private final WriteBehind writes;
     private final StoredSplit split;
 
     /** Writes parts of a generation on this file system. */
     public LocalSplit(Hdfs files, FileRef file) {
+        this.writes = WriteBehind.start(files, () -> {});
         this.split = new StoredSplit(
-                files, new RowGroupPool(), new UnitSplit(UnitRef.of(file), LocalDate.EPOCH, 0, 1, false));
+                writes, new RowGroupPool(), new UnitSplit(UnitRef.of(file), LocalDate.EPOCH, 0, 1, false));
     }
 
     /** Adds a batch. */
@@ -26,11 +28,13 @@ public final class LocalSplit implements AutoCloseable {
 
     /** Publishes the parts. */
     public FileResult finish() throws IOException {
-        return split.finish().files().get(0);
+        SplitDone done = split.finish();
+        writes.await();
+        return done.files().get(0);
     }
 
     @Override
-    public void close() throws IOException {
-        split.close();
+    public void close() {
+        writes.close();
     }
 }

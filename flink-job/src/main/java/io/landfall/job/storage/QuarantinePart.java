@@ -1,7 +1,6 @@
 package io.landfall.job.storage;
 
 import io.landfall.contract.layout.FileRef;
-import io.landfall.job.landing.Hdfs;
 import io.landfall.job.validation.RejectedRow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,9 +8,7 @@ import java.util.Map;
 import org.apache.flink.api.common.serialization.BulkWriter;
 import org.apache.flink.core.fs.FSDataOutputStream;
 import org.apache.flink.formats.parquet.ParquetWriterFactory;
-import org.apache.flink.runtime.fs.hdfs.HadoopDataOutputStream;
 import org.apache.hadoop.conf.Configuration;
-import org.apache.hadoop.fs.Path;
 import org.apache.parquet.conf.ParquetConfiguration;
 import org.apache.parquet.hadoop.ParquetWriter;
 import org.apache.parquet.hadoop.api.WriteSupport;
@@ -22,20 +19,16 @@ import org.apache.parquet.io.api.RecordConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the bad rows of one split. The slow path: only bad rows take it, so flink-parquet's row writer serves. */
-final class QuarantinePart implements AutoCloseable {
-    private final Path path;
-    private final FSDataOutputStream out;
+final class QuarantinePart {
     private final BulkWriter<BadRow> writer;
     private final FooterRows rows = new FooterRows();
 
     /** A bad row and whose it is. */
     private record BadRow(FileRef file, RejectedRow row) {}
 
-    QuarantinePart(Hdfs hdfs, Path temporary) throws IOException {
-        this.path = temporary;
-        this.out = new HadoopDataOutputStream(hdfs.create(temporary));
+    /** Writes to a stream, which stays open. */
+    QuarantinePart(FSDataOutputStream out, Configuration configuration) throws IOException {
         FooterRows counts = rows;
-        Configuration configuration = hdfs.configuration();
         ParquetWriterFactory<BadRow> factory = new ParquetWriterFactory<>(output -> new Builder(output, counts)
                 .withConf(configuration) // a new one would read all of its defaults from XML
                 .withCompressionCodec(CompressionCodecName.SNAPPY)
@@ -50,10 +43,6 @@ final class QuarantinePart implements AutoCloseable {
         this.writer = factory.create(out);
     }
 
-    Path path() {
-        return path;
-    }
-
     /** Rows so far. */
     FooterRows rows() {
         return rows;
@@ -66,13 +55,6 @@ final class QuarantinePart implements AutoCloseable {
 
     void finish() throws IOException {
         writer.finish();
-        out.sync();
-        out.close();
-    }
-
-    @Override
-    public void close() throws IOException {
-        out.close();
     }
 
     private static final class Builder extends ParquetWriter.Builder<BadRow, Builder> {

@@ -1,88 +1,122 @@
 package io.landfall.job.storage;
 
 import io.landfall.job.config.JobSettings;
-import io.landfall.job.event.JsonTypeInformation;
 import io.landfall.job.landing.Hdfs;
 import io.landfall.job.parsing.RangeContext;
 import io.landfall.job.parsing.UnitSplit;
 import io.landfall.job.validation.TypedBatch;
 import java.io.IOException;
 import java.util.List;
-import org.apache.flink.api.common.functions.OpenContext;
-import org.apache.flink.api.common.typeinfo.TypeInformation;
-import org.apache.flink.api.java.typeutils.ResultTypeQueryable;
-import org.apache.flink.streaming.api.functions.ProcessFunction;
-import org.apache.flink.util.Collector;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
+import org.apache.flink.api.common.operators.MailboxExecutor;
+import org.apache.flink.streaming.api.operators.AbstractStreamOperator;
+import org.apache.flink.streaming.api.operators.OneInputStreamOperator;
+import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Writes the parts of each split. Keeps nothing in Flink's state: a split that was under way at a failure is read again from
- * its beginning.
+ * Writes the parts of each split, and emits its result when they are published. HDFS is written in the background, while
+ * the next split is processed.
+ *
+ * <p>Keeps nothing in Flink's state: a split that was under way at a failure is read again from its beginning. The source
+ * forgets a split after its last batch, so a checkpoint waits until the results of such splits are emitted.
  */
-public final class StoreRows extends ProcessFunction<TypedBatch, SplitDone> implements ResultTypeQueryable<SplitDone> {
+public final class StoreRows extends AbstractStreamOperator<SplitDone>
+        implements OneInputStreamOperator<TypedBatch, SplitDone> {
     private static final long serialVersionUID = 1L;
-    private static final Logger LOG = LoggerFactory.getLogger(StoreRows.class);
 
     private final JobSettings settings;
-    private transient @Nullable Hdfs hdfs;
-    private transient @Nullable RowGroupPool groups;
+    private transient MailboxExecutor taskThread;
+    private transient Queue<SplitDone> published;
+    private transient RowGroupPool groups;
+    private transient WriteBehind writes;
     private transient @Nullable StoredSplit open;
 
     /** Stores below the root of these settings. */
+    @SuppressWarnings("NullAway.Init") // open() fills the transient fields
     public StoreRows(JobSettings settings) {
         this.settings = settings;
     }
 
     @Override
-    public void open(OpenContext context) throws IOException {
-        hdfs = Hdfs.connect(settings.hdfs());
+    public void open() throws IOException {
+        taskThread = getContainingTask()
+                .getMailboxExecutorFactory()
+                .createExecutor(getOperatorConfig().getChainIndex());
+        published = new ConcurrentLinkedQueue<>();
         groups = new RowGroupPool();
+        writes = WriteBehind.start(Hdfs.connect(settings.hdfs()), this::wakeTask);
     }
 
     @Override
-    @SuppressWarnings("NullAway") // Flink calls open() first
-    public void processElement(TypedBatch batch, Context context, Collector<SplitDone> out) throws IOException {
+    public void processElement(StreamRecord<TypedBatch> record) throws IOException {
+        TypedBatch batch = record.getValue();
         RangeContext range = batch.context();
         if (open != null && !open.isOf(range)) {
-            open.close(); // its reader was lost before the split's end: another reader has it now
+            open.discard(); // its reader was lost before the split's end: another reader has it now
             open = null;
         }
         if (range.empty()) {
             UnitSplit split = range.split();
-            out.collect(new SplitDone(
+            emitWhenWritten(new SplitDone(
                     split.unit(), split.date(), split.index(), split.count(), List.of(), range.failure()));
             return;
         }
         if (open == null) {
-            open = new StoredSplit(hdfs, groups, range.split());
+            open = new StoredSplit(writes, groups, range.split());
         }
         open.write(batch);
         if (batch.isLast() && range.lastOfSplit()) {
-            out.collect(open.finish());
+            emitWhenWritten(open.finish());
             open = null;
         }
     }
 
-    /**
-     * Gives up a split that is under way. Never throws: closing after a lost DataNode fails as the write before it did, and
-     * Flink takes a failure in closing for fatal and ends the whole TaskManager. What stays behind is a temporary file that
-     * nothing reads.
-     */
-    @Override
-    public void close() {
-        if (open != null) {
-            try {
-                open.close();
-            } catch (IOException | RuntimeException e) {
-                LOG.warn("the unfinished parts of a split stay behind on HDFS: {}", e.toString());
-            }
+    private void emitWhenWritten(SplitDone done) throws IOException {
+        writes.then(() -> {
+            published.add(done);
+            wakeTask();
+        });
+    }
+
+    private void wakeTask() {
+        try {
+            taskThread.execute(this::emitPublished, "emit the results of splits");
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the task has ended; its splits are read again", e);
         }
     }
 
+    private void emitPublished() throws IOException {
+        for (SplitDone done = published.poll(); done != null; done = published.poll()) {
+            output.collect(new StreamRecord<>(done));
+        }
+        writes.check();
+    }
+
     @Override
-    public TypeInformation<SplitDone> getProducedType() {
-        return JsonTypeInformation.of(SplitDone.class);
+    public void prepareSnapshotPreBarrier(long checkpoint) throws IOException {
+        emitAll();
+    }
+
+    @Override
+    public void finish() throws IOException {
+        emitAll();
+    }
+
+    private void emitAll() throws IOException {
+        writes.await();
+        emitPublished();
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // open() may have failed
+    public void close() throws Exception {
+        if (writes != null) {
+            writes.close();
+        }
+        super.close();
     }
 }

@@ -7,11 +7,11 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
-import io.landfall.job.landing.Hdfs;
 import io.landfall.job.landing.RecordRange;
 import io.landfall.job.parsing.RangeContext;
 import io.landfall.job.parsing.UnitSplit;
 import io.landfall.job.storage.SplitDone.FileResult;
+import io.landfall.job.storage.WriteBehind.PendingFile;
 import io.landfall.job.validation.RejectedRow;
 import io.landfall.job.validation.TypedBatch;
 import java.io.IOException;
@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.hadoop.fs.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,30 +29,31 @@ import org.jspecify.annotations.Nullable;
  * <p>Where several files share the parts, the rows of a file that is over its limits must not get into the part of good
  * rows: they are kept in memory until the end of their file, which is near, since such files are small.
  */
-final class StoredSplit implements AutoCloseable {
+final class StoredSplit {
     /** So many of a file's bad rows are shown to people at once. */
     private static final int FIRST = 3;
 
-    private final Hdfs hdfs;
+    private final WriteBehind writes;
     private final RowGroupPool groups;
     private final UnitSplit split;
-    private final String quarantinePath;
     private final List<StoredFile> files = new ArrayList<>();
     private final List<TypedBatch> waiting = new ArrayList<>();
     private @Nullable OpenPart curated;
     private @Nullable OpenPart held;
-    private @Nullable QuarantinePart quarantine;
+    private @Nullable OpenQuarantine quarantine;
     private @Nullable StoredFile file;
 
-    StoredSplit(Hdfs hdfs, RowGroupPool groups, UnitSplit split) {
-        this.hdfs = hdfs;
+    StoredSplit(WriteBehind writes, RowGroupPool groups, UnitSplit split) {
+        this.writes = writes;
         this.groups = groups;
         this.split = split;
-        this.quarantinePath = Layout.quarantine(split.unit(), split.date(), split.index());
     }
 
-    /** A part of good rows and the name that it gets. */
-    private record OpenPart(Part.Kind kind, String path, CuratedPart part) {}
+    /** A part of good rows and its file. */
+    private record OpenPart(Part.Kind kind, PendingFile file, CuratedPart part) {}
+
+    /** The part of bad rows and its file. */
+    private record OpenQuarantine(PendingFile file, QuarantinePart part) {}
 
     /** Rows of a range. */
     private static final class StoredRange {
@@ -171,16 +171,18 @@ final class StoredSplit implements AutoCloseable {
         } else {
             path = Layout.curated(split.unit(), split.date(), split.index());
         }
-        return new OpenPart(kind, path, new CuratedPart(hdfs, groups, hdfs.temporary(path), context.contract()));
+        PendingFile out = writes.create(path);
+        return new OpenPart(kind, out, new CuratedPart(out, groups, context.contract()));
     }
 
     private void quarantine(RejectedRow row, StoredFile of, StoredRange range) throws IOException {
-        QuarantinePart part = quarantine;
-        if (part == null) {
-            part = new QuarantinePart(hdfs, hdfs.temporary(quarantinePath));
-            quarantine = part;
+        OpenQuarantine open = quarantine;
+        if (open == null) {
+            PendingFile out = writes.create(Layout.quarantine(split.unit(), split.date(), split.index()));
+            open = new OpenQuarantine(out, new QuarantinePart(out, writes.configuration()));
+            quarantine = open;
         }
-        part.write(row, of.file);
+        open.part().write(row, of.file);
         range.quarantined++;
         range.rejectsByRule.merge(row.key(), 1L, Long::sum);
         if (of.firstRejects.size() < FIRST) {
@@ -188,14 +190,14 @@ final class StoredSplit implements AutoCloseable {
         }
     }
 
-    /** Publishes the parts. */
+    /** Publishes the parts. The result is true only when the writes so far are done. */
     SplitDone finish() throws IOException {
         Optional<Part> good = finish(curated);
         Optional<Part> over = finish(held);
         Optional<Part> bad = Optional.empty();
         if (quarantine != null) {
-            quarantine.finish();
-            bad = Optional.of(publish(Part.Kind.QUARANTINE, quarantine.path(), quarantinePath));
+            quarantine.part().finish();
+            bad = Optional.of(publish(Part.Kind.QUARANTINE, quarantine.file()));
         }
         List<FileResult> results = new ArrayList<>();
         for (StoredFile of : files) {
@@ -213,12 +215,12 @@ final class StoredSplit implements AutoCloseable {
             return Optional.empty();
         }
         open.part().finish();
-        return Optional.of(publish(open.kind(), open.part().path(), open.path()));
+        return Optional.of(publish(open.kind(), open.file()));
     }
 
-    private Part publish(Part.Kind kind, Path temporary, String path) throws IOException {
-        hdfs.publish(temporary, path);
-        return new Part(kind, path, 0, hdfs.length(path));
+    private static Part publish(Part.Kind kind, PendingFile out) throws IOException {
+        out.publish();
+        return new Part(kind, out.path(), 0, out.getPos());
     }
 
     private static RangeResult result(StoredRange range, Optional<Part> good, Optional<Part> bad) {
@@ -235,23 +237,16 @@ final class StoredSplit implements AutoCloseable {
         }
     }
 
-    /** Gives up what is not finished. */
-    @Override
-    public void close() throws IOException {
-        try (QuarantinePart bad = quarantine) {
-            close(curated);
-            close(held);
-            if (bad != null) {
-                hdfs.delete(bad.path());
-            }
+    /** Gives up the parts. */
+    void discard() throws IOException {
+        if (curated != null) {
+            curated.file().discard();
         }
-    }
-
-    private void close(@Nullable OpenPart open) throws IOException {
-        if (open != null) {
-            try (CuratedPart part = open.part()) {
-                hdfs.delete(part.path());
-            }
+        if (held != null) {
+            held.file().discard();
+        }
+        if (quarantine != null) {
+            quarantine.file().discard();
         }
     }
 }

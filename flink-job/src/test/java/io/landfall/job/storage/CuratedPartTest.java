@@ -26,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.apache.flink.runtime.fs.hdfs.HadoopDataOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -139,8 +140,9 @@ class CuratedPartTest {
         List<String> others = new ArrayList<>(lines.subList(lines.size() / 3, lines.size()));
         Collections.reverse(others);
         for (List<String> rows : List.of(others, lines)) {
-            try (CuratedPart part =
-                    new CuratedPart(files, groups, files.path(rows == lines ? name : "other-" + name), contract)) {
+            try (HadoopDataOutputStream out =
+                    new HadoopDataOutputStream(files.create(files.path(rows == lines ? name : "other-" + name)))) {
+                CuratedPart part = new CuratedPart(out, groups, contract);
                 for (int from = 0; from < rows.size(); from += BATCH_ROWS) {
                     List<String> some = rows.subList(from, Math.min(rows.size(), from + BATCH_ROWS));
                     TypedBatch batch =
