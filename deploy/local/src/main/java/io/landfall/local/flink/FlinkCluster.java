@@ -83,7 +83,9 @@ public record FlinkCluster(URI hdfs, int slots, Ports ports) {
 
     /** Options of the TaskManager's virtual machine. */
     public List<String> taskManagerJvm() {
-        return words(ProcessMemoryUtils.generateJvmParametersStr(taskManagerMemory()));
+        // Flink starts with the largest heap, which fills with garbage before any of it is collected.
+        return words(
+                ProcessMemoryUtils.generateJvmParametersStr(taskManagerMemory()).replaceFirst("-Xms\\d+", "-Xms448m"));
     }
 
     /**

@@ -43,6 +43,9 @@ class FlinkClusterTest {
     void keepsTheHeapsWithinTheProcesses() {
         assertThat(megabytesOf("-Xmx", cluster().jobManagerJvm())).isBetween(256L, 1024L);
         assertThat(megabytesOf("-Xmx", cluster().taskManagerJvm())).isBetween(512L, 1536L);
+        assertThat(cluster().taskManagerJvm())
+                .filteredOn(option -> option.startsWith("-Xms"))
+                .containsExactly("-Xms448m");
     }
 
     @Test
