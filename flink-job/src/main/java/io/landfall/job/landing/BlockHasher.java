@@ -22,7 +22,7 @@ final class BlockHasher implements AutoCloseable {
     private final ExecutorService thread = Executors.newSingleThreadExecutor(work -> new Thread(work, "hash a copy"));
     private final Queue<CompletableFuture<byte[]>> blocks = new ArrayDeque<>();
 
-    /** Creates a hasher for digests that nobody else uses before {@link #finish}. */
+    /** Creates a hasher. The caller must not use the digests before {@link #finish}. */
     BlockHasher(List<MessageDigest> digests) {
         this.digests = List.copyOf(digests);
     }
