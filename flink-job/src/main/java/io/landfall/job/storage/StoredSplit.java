@@ -190,7 +190,7 @@ final class StoredSplit {
         }
     }
 
-    /** Publishes the parts. The result is true only when the writes so far are done. */
+    /** Publishes the parts. The result must not be used before the queued writes are done. */
     SplitDone finish() throws IOException {
         Optional<Part> good = finish(curated);
         Optional<Part> over = finish(held);

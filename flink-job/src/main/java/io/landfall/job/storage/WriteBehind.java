@@ -24,12 +24,12 @@ import org.slf4j.LoggerFactory;
 final class WriteBehind implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WriteBehind.class);
 
-    /** The caller waits while so many bytes are not written. They are the parts of a few splits. */
+    /** The caller waits while this many bytes are queued. That is enough for the parts of a few splits. */
     static final int MOST_BYTES = 32 << 20;
 
     private static final int CHUNK_BYTES = 256 << 10;
 
-    /** What a step counts for besides its data, so that the number of steps is limited too. */
+    /** Added to the size of each step, so that the number of queued steps is limited too. */
     private static final int STEP_BYTES = 4 << 10;
 
     private static final int MILLIS_TO_END = 10_000;
@@ -84,7 +84,7 @@ final class WriteBehind implements AutoCloseable {
         return hdfs.configuration();
     }
 
-    /** Has the thread do something after all earlier steps have succeeded. */
+    /** Queues an action, which runs after all earlier steps have succeeded. */
     void then(Action action) throws IOException {
         add(new Step(action, STEP_BYTES));
     }
@@ -257,12 +257,12 @@ final class WriteBehind implements AutoCloseable {
 
         @Override
         public void sync() {
-            // a part of publishing
+            // publish() does it
         }
 
         @Override
         public void close() {
-            // a part of publishing and discarding
+            // publish() and discard() do it
         }
     }
 }

@@ -36,14 +36,9 @@ public final class EightBytes {
         return word;
     }
 
-    /** Sets the highest bit of each byte that is not 0. The other bits are undefined. */
-    public static long nonZero(long word) {
-        return ((word & LOW_BITS) + LOW_BITS) | word;
-    }
-
     /** Sets the highest bit of each byte that is 0. */
     public static long zeros(long word) {
-        return ~(nonZero(word) | LOW_BITS);
+        return ~(((word & LOW_BITS) + LOW_BITS) | word | LOW_BITS);
     }
 
     /** The first offset of a byte in a range, or the end of the range. */

@@ -3,8 +3,9 @@ package io.landfall.format.text;
 import java.util.Arrays;
 
 /**
- * Finds the line ends and two other ASCII characters in a text, 64 bytes at a time. The result is a bit mask, so that a caller's
- * loop runs once for each sign, and not for each byte or word. Not thread-safe.
+ * Finds the signs of a delimited text, 64 bytes at a time: line ends and two other ASCII characters, such as delimiter
+ * and quote. The result is a bit mask, so that a caller's loop runs once for each sign, and not for each byte. Not
+ * thread-safe.
  */
 public final class SignFinder {
     /** Number of bytes that one mask covers. */
