@@ -54,11 +54,12 @@ public final class ReportService {
         KafkaReportService service =
                 new KafkaReportService(settings.text(Setting.KAFKA), job, contracts, Clock.systemUTC());
         CountDownLatch ended = new CountDownLatch(1);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(service, ended), "stop"));
         long start = System.nanoTime();
         try (spark;
                 job) {
             new WarmUpReport(spark, settings.uri(Setting.HDFS), settings.path(Setting.REPORTS)).run();
+            // Only now: a stop need not wait for a report that is discarded.
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(service, ended), "stop"));
             if (LibreOffice.installed().isEmpty()) {
                 LOG.warn("reports have no PDF: {}", LibreOffice.REMEDY);
             }
