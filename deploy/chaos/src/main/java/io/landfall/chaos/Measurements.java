@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -50,7 +51,7 @@ final class Measurements {
     private final Map<Measure, Map<String, XYSeries>> values = new EnumMap<>(Measure.class);
 
     /** What is measured. */
-    private enum Measure {
+    enum Measure {
         /** What a garbage collection leaves. */
         MEMORY("live memory of processes, MB", 20),
         THREADS("threads", 15),
@@ -65,6 +66,15 @@ final class Measurements {
         Measure(String title, double slack) {
             this.title = title;
             this.slack = slack;
+        }
+
+        /**
+         * Whether the late values are clearly above the early ones. Pools start threads for a burst of work and end them
+         * again, so threads must also be above the highest early value.
+         */
+        boolean grows(List<Double> early, List<Double> late) {
+            double reached = this == THREADS ? Collections.max(early) : median(early);
+            return median(late) > GROWTH * median(early) && median(late) > reached + slack;
         }
     }
 
@@ -153,13 +163,14 @@ final class Measurements {
             double length = line.getMaxX();
             List<Double> early = between(line, length / 4, length / 2);
             List<Double> late = between(line, length * 3 / 4, length);
-            if (early.size() >= LEAST_VALUES && late.size() >= LEAST_VALUES) {
-                double before = median(early);
-                double after = median(late);
-                if (after > GROWTH * before && after > before + measure.slack) {
-                    growing.add(String.format(
-                            Locale.ROOT, "%s grows: %s from %.0f to %.0f", name, measure.title, before, after));
-                }
+            if (early.size() >= LEAST_VALUES && late.size() >= LEAST_VALUES && measure.grows(early, late)) {
+                growing.add(String.format(
+                        Locale.ROOT,
+                        "%s grows: %s from %.0f to %.0f",
+                        name,
+                        measure.title,
+                        median(early),
+                        median(late)));
             }
         }));
         return growing;
