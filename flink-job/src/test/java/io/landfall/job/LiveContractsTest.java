@@ -87,6 +87,7 @@ class LiveContractsTest {
     @Test
     void judgesEachFileByOneContractWhileContractsChange() throws Exception {
         Set<String> versions = new HashSet<>();
+        int newest = 1;
         for (int change = 1; change <= 20; change++) {
             if (change % 4 == 0) {
                 Document wrong = new Document("levels.odcs.yaml", "id: levels".getBytes(StandardCharsets.UTF_8));
@@ -94,6 +95,10 @@ class LiveContractsTest {
                         .isInstanceOf(InvalidContractException.class);
             } else {
                 contracts.apply(List.of(contract("levels", 5 * change, 0)), "test");
+                newest = 5 * change;
+            }
+            if (change % 5 == 0) {
+                awaitInUse(newest);
             }
             for (int file = 0; file < 3; file++) {
                 job.drop(
@@ -117,6 +122,20 @@ class LiveContractsTest {
             }
         }
         assertThat(versions).as("versions that judged files").hasSizeGreaterThan(2);
+    }
+
+    /** The job looks for new contracts only now and then. Drops files until one is judged by this major version. */
+    private static void awaitInUse(int major) throws Exception {
+        long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
+        String version = "";
+        for (int attempt = 0; !version.equals(major + ".0.0"); attempt++) {
+            assertThat(deadline - System.nanoTime())
+                    .as("time left for version %d to replace %s", major, version)
+                    .isPositive();
+            String name = "probe-" + major + "-" + attempt + ".csv";
+            job.drop("levels", name, ("value\n" + major + "\n" + attempt + "\n").getBytes(StandardCharsets.UTF_8));
+            version = job.closed("levels", name, 1).contractVersion();
+        }
     }
 
     @Test
