@@ -58,7 +58,7 @@ public final class ReportService {
         try (spark;
                 job) {
             new WarmUpReport(spark, settings.uri(Setting.HDFS), settings.path(Setting.REPORTS)).run();
-            // Only now: a stop need not wait for a report that is discarded.
+            // After the warm-up, so that a stop does not wait for it.
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(service, ended), "stop"));
             if (LibreOffice.installed().isEmpty()) {
                 LOG.warn("reports have no PDF: {}", LibreOffice.REMEDY);
