@@ -36,7 +36,7 @@ public final class MessagePages implements WebFeature {
     private static final Logger LOG = LoggerFactory.getLogger(MessagePages.class);
     private static final int MOST = 20;
     private static final int MOST_CHARACTERS = 2_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /** What a message in Avro has beside its texts. */
     private static final Pattern BETWEEN_TEXTS = Pattern.compile("[\\p{Cntrl}\\uFFFD]+");

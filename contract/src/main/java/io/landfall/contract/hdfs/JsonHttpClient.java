@@ -13,19 +13,37 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A client of HTTP interfaces on this machine: short waits, JSON in and out. */
+/** A client of the HTTP interfaces of Landfall's services: JSON in and out. */
 public final class JsonHttpClient {
-    private static final Duration CONNECT = Duration.ofSeconds(2);
-    private static final Duration ANSWER = Duration.ofSeconds(10);
+    private static final Duration SERVICE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration SERVICE_CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration COMMAND_CONNECT_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration DOWNLOAD = Duration.ofSeconds(60);
 
     private static final int NOT_FOUND = 404;
 
-    private final HttpClient client = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT)
-            .followRedirects(HttpClient.Redirect.NORMAL)
-            .build();
+    private final HttpClient client;
+    private final Duration timeout;
+
+    /** A client with short timeouts, for a service that tries again by itself. */
+    public JsonHttpClient() {
+        this(SERVICE_CONNECT_TIMEOUT, SERVICE_TIMEOUT);
+    }
+
+    private JsonHttpClient(Duration connectTimeout, Duration timeout) {
+        this.client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(connectTimeout)
+                .followRedirects(HttpClient.Redirect.NORMAL)
+                .build();
+        this.timeout = timeout;
+    }
+
+    /** A client that waits for a busy server, for a command that has one attempt. An ended server fails at once. */
+    public static JsonHttpClient forCommands() {
+        return new JsonHttpClient(COMMAND_CONNECT_TIMEOUT, COMMAND_TIMEOUT);
+    }
 
     /**
      * What a server answered.
@@ -56,7 +74,7 @@ public final class JsonHttpClient {
 
     /** The bytes of a resource; empty if there is none. */
     Optional<byte[]> bytes(URI uri) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(uri).timeout(ANSWER).GET().build();
+        HttpRequest request = HttpRequest.newBuilder(uri).timeout(timeout).GET().build();
         HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
         if (response.statusCode() == NOT_FOUND) {
             return Optional.empty();
@@ -89,7 +107,7 @@ public final class JsonHttpClient {
 
     /** Sends a request with any method. */
     public Answer send(HttpRequest.Builder request) throws IOException, InterruptedException {
-        return send(request, ANSWER);
+        return send(request, timeout);
     }
 
     /** Sends a request with any method, and waits this long for the answer. */

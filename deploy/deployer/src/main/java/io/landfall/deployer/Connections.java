@@ -22,8 +22,7 @@ public final class Connections {
      * @param hdfs Landfall's root on HDFS
      * @param kafka bootstrap servers
      */
-    public Connections(URI flink, URI webHdfs, URI hdfs, String kafka) {
-        JsonHttpClient http = new JsonHttpClient();
+    public Connections(JsonHttpClient http, URI flink, URI webHdfs, URI hdfs, String kafka) {
         this.flink = new FlinkRest(http, flink);
         this.webHdfs = new WebHdfs(http, webHdfs, hdfs.getPath());
         this.hdfs = hdfs;

@@ -15,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -119,8 +117,8 @@ final class DeployerKafkaClient implements AutoCloseable {
     void publish(StageEvent event) throws IOException, InterruptedException {
         try {
             events.send(new ProducerRecord<>(event.type().topic(), event.key(), CloudEventCodec.encode(event)))
-                    .get(KafkaClients.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException | KafkaException e) {
+                    .get();
+        } catch (ExecutionException | KafkaException e) {
             throw silent(e);
         }
     }
@@ -146,10 +144,10 @@ final class DeployerKafkaClient implements AutoCloseable {
             Map<TopicPartition, Long> offsets = new HashMap<>();
             admin.listOffsets(topics.stream().collect(Collectors.toMap(topic -> topic, topic -> which)))
                     .all()
-                    .get(KafkaClients.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                    .get()
                     .forEach((topic, found) -> offsets.put(topic, found.offset()));
             return offsets;
-        } catch (ExecutionException | TimeoutException | KafkaException e) {
+        } catch (ExecutionException | KafkaException e) {
             throw silent(e);
         }
     }

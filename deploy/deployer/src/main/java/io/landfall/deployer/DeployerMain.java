@@ -1,5 +1,6 @@
 package io.landfall.deployer;
 
+import io.landfall.contract.hdfs.JsonHttpClient;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.deployer.flink.FlinkRest;
 import io.landfall.deployer.flink.JobControl;
@@ -102,7 +103,7 @@ public final class DeployerMain implements Callable<Integer> {
                 Thread.sleep(RETRY_DELAY.toMillis());
             }
             try (DeployerKafkaClient client = DeployerKafkaClient.onKafka(kafka)) {
-                Connections connections = new Connections(flink, webHdfs, hdfs, kafka);
+                Connections connections = new Connections(new JsonHttpClient(), flink, webHdfs, hdfs, kafka);
                 DeployerService service = service(own, connections, client);
                 Thread monitor = startMonitor(connections, service, client);
                 try {

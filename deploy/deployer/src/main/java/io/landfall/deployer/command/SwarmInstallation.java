@@ -1,6 +1,7 @@
 package io.landfall.deployer.command;
 
 import io.landfall.contract.event.EventData.ServiceState;
+import io.landfall.contract.hdfs.JsonHttpClient;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
@@ -59,6 +60,7 @@ public final class SwarmInstallation implements Installation {
             return new SwarmInstallation(
                     settings,
                     new Connections(
+                            JsonHttpClient.forCommands(),
                             URI.create(flink),
                             URI.create(webHdfs),
                             settings.uri(Setting.HDFS),

@@ -6,6 +6,7 @@ import io.landfall.contract.event.CloudEventCodec;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.deployer.kafka.BrokerRetry;
 import io.landfall.deployer.kafka.KafkaClients;
 import io.landfall.deployer.terminal.Refusal;
 import java.time.Duration;
@@ -13,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -46,14 +45,17 @@ public final class CommandClient implements AutoCloseable {
      */
     public static CommandClient open(String bootstrapServers) {
         KafkaConsumer<String, byte[]> consumer = KafkaClients.consumer(bootstrapServers, Map.of());
+        BrokerRetry broker = new BrokerRetry(bootstrapServers);
         CommandClient link = new CommandClient(bootstrapServers, consumer);
         try {
-            List<TopicPartition> partitions = consumer.partitionsFor(EventType.COMMAND_RESULT.topic()).stream()
-                    .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
-                    .toList();
+            List<TopicPartition> partitions =
+                    broker.call(() -> consumer.partitionsFor(EventType.COMMAND_RESULT.topic())).stream()
+                            .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
+                            .toList();
             consumer.assign(partitions);
             consumer.seekToEnd(partitions);
-            partitions.forEach(consumer::position); // now, not with the first poll: the answer may come before that
+            // Now, not with the first poll: the answer may come before that.
+            partitions.forEach(partition -> broker.call(() -> consumer.position(partition)));
             return link;
         } catch (KafkaException e) {
             link.close();
@@ -91,8 +93,8 @@ public final class CommandClient implements AutoCloseable {
         try (KafkaProducer<String, CloudEvent> producer = KafkaClients.producer(bootstrapServers)) {
             producer.send(new ProducerRecord<>(
                             EventType.COMMAND.topic(), command.key(), CloudEventCodec.encode(command)))
-                    .get(2L * KafkaClients.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException | KafkaException e) {
+                    .get();
+        } catch (ExecutionException | KafkaException e) {
             throw unreachable(e);
         }
     }

@@ -47,7 +47,7 @@ public final class AvroLines {
         }
         URI versions =
                 URI.create(registry.toString().replaceFirst("/+$", "") + "/subjects/" + topic + "-value/versions");
-        Answer answer = new JsonHttpClient()
+        Answer answer = JsonHttpClient.forCommands()
                 .send(HttpRequest.newBuilder(versions)
                         .header("Content-Type", "application/vnd.schemaregistry.v1+json")
                         .POST(BodyPublishers.ofByteArray(Json.bytes(Map.of("schema", parsed.toString())))));

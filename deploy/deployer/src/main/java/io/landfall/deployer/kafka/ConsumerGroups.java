@@ -1,6 +1,7 @@
 package io.landfall.deployer.kafka;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -8,13 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -22,10 +22,12 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 /** Asks the broker who reads events, and how far. */
 public final class ConsumerGroups implements AutoCloseable {
     private final Admin admin;
+    private final BrokerRetry broker;
 
     /** Connects. */
     public ConsumerGroups(String bootstrapServers) {
         this.admin = KafkaClients.admin(bootstrapServers);
+        this.broker = new BrokerRetry(bootstrapServers);
     }
 
     /**
@@ -93,16 +95,16 @@ public final class ConsumerGroups implements AutoCloseable {
         }
     }
 
-    private static <T> T answer(KafkaFuture<T> asked) throws IOException, InterruptedException {
+    private <T> T answer(KafkaFuture<T> asked) throws IOException, InterruptedException {
         try {
-            return asked.get(KafkaClients.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
+            return broker.await(asked);
+        } catch (ExecutionException | KafkaException e) {
             throw new IOException("the broker does not answer: " + e.getMessage(), e);
         }
     }
 
     @Override
     public void close() {
-        admin.close();
+        admin.close(Duration.ZERO);
     }
 }

@@ -26,13 +26,17 @@ import org.apache.kafka.common.TopicPartition;
  */
 public final class EventReader implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
-    private static final Duration SILENCE = Duration.ofSeconds(10);
+
+    /** Shorter than for commands: a status must report a broker that hangs. */
+    private static final Duration SILENCE = Duration.ofSeconds(30);
 
     private final KafkaConsumer<String, byte[]> consumer;
+    private final BrokerRetry broker;
     private final CloudEventDeserializer decoder = new CloudEventDeserializer();
 
     /** Follows events of these types. */
     public EventReader(String bootstrapServers, Collection<EventType> types) {
+        broker = new BrokerRetry(bootstrapServers, SILENCE);
         consumer = KafkaClients.consumer(
                 bootstrapServers,
                 Map.of(
@@ -63,9 +67,10 @@ public final class EventReader implements AutoCloseable {
      */
     public void rest(Consumer<StageEvent> reader) throws IOException {
         try {
-            Map<TopicPartition, Long> ends = consumer.endOffsets(consumer.assignment());
+            Map<TopicPartition, Long> ends = broker.call(() -> consumer.endOffsets(consumer.assignment()));
             long deadline = System.nanoTime() + SILENCE.toNanos();
-            while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
+            while (ends.entrySet().stream()
+                    .anyMatch(end -> broker.call(() -> consumer.position(end.getKey())) < end.getValue())) {
                 for (ConsumerRecord<String, byte[]> record : consumer.poll(POLL)) {
                     decode(record).ifPresent(reader);
                     deadline = System.nanoTime() + SILENCE.toNanos();

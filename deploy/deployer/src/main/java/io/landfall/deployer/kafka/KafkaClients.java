@@ -2,6 +2,7 @@ package io.landfall.deployer.kafka;
 
 import io.cloudevents.CloudEvent;
 import io.cloudevents.kafka.CloudEventSerializer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -15,22 +16,25 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Kafka's clients with short timeouts, so that a broker that does not answer is noticed soon. */
+/** Kafka's clients, with timeouts that are long enough on a busy machine. {@link BrokerRetry} notices an ended broker sooner. */
 public final class KafkaClients {
-    /** How long a request may take. */
-    public static final int TIMEOUT_MILLIS = 10_000;
+    /** How long an operation may take, with all its attempts. */
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private static final int TIMEOUT_MILLIS = (int) TIMEOUT.toMillis();
+
+    /** A consumer's calls block, so they are short and the caller repeats them. */
+    private static final int CONSUMER_CALL_MILLIS = 10_000;
 
     private KafkaClients() {}
 
-    /** Asks for and changes topics, groups and offsets. */
+    /** Asks for and changes topics, groups and offsets. Close it with a timeout, or it waits for abandoned requests. */
     public static Admin admin(String bootstrapServers) {
         return Admin.create(Map.of(
                 AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
                 bootstrapServers,
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                TIMEOUT_MILLIS / 2,
-                AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                TIMEOUT_MILLIS / 2));
+                TIMEOUT_MILLIS));
     }
 
     /** Writes events. */
@@ -41,8 +45,6 @@ public final class KafkaClients {
                         bootstrapServers,
                         ProducerConfig.MAX_BLOCK_MS_CONFIG,
                         TIMEOUT_MILLIS,
-                        ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                        TIMEOUT_MILLIS / 2,
                         ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
                         TIMEOUT_MILLIS),
                 new StringSerializer(),
@@ -71,7 +73,7 @@ public final class KafkaClients {
     public static KafkaConsumer<String, byte[]> consumer(String bootstrapServers, Map<String, Object> settings) {
         Map<String, Object> all = new HashMap<>(settings);
         all.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
-        all.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
+        all.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, CONSUMER_CALL_MILLIS);
         return new KafkaConsumer<>(all, new StringDeserializer(), new ByteArrayDeserializer());
     }
 }

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.TopicExistsException;
 
 /** The topics of Landfall: one for each type of event, one partition each, on a single broker. Events of files stay 30 days. */
 public final class Topics {
@@ -56,15 +56,33 @@ public final class Topics {
 
     private static List<String> create(String bootstrapServers, List<NewTopic> topics)
             throws IOException, InterruptedException {
-        try (Admin admin = KafkaClients.admin(bootstrapServers)) {
-            Set<String> present = admin.listTopics().names().get(KafkaClients.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-            List<NewTopic> missing = topics.stream()
-                    .filter(topic -> !present.contains(topic.name()))
-                    .toList();
-            admin.createTopics(missing).all().get(KafkaClients.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-            return missing.stream().map(NewTopic::name).toList();
-        } catch (ExecutionException | TimeoutException | KafkaException e) {
+        try {
+            Admin admin = KafkaClients.admin(bootstrapServers);
+            try {
+                return createMissing(admin, new BrokerRetry(bootstrapServers), topics);
+            } finally {
+                admin.close(Duration.ZERO);
+            }
+        } catch (ExecutionException | KafkaException e) {
             throw new IOException("the broker at " + bootstrapServers + " does not answer: " + e.getMessage(), e);
         }
+    }
+
+    private static List<String> createMissing(Admin admin, BrokerRetry broker, List<NewTopic> topics)
+            throws ExecutionException, InterruptedException {
+        Set<String> present = broker.await(admin.listTopics().names());
+        List<NewTopic> missing =
+                topics.stream().filter(topic -> !present.contains(topic.name())).toList();
+        for (Future<Void> creation : admin.createTopics(missing).values().values()) {
+            try {
+                broker.await(creation);
+            } catch (ExecutionException e) {
+                // Another process may have created it, or an attempt whose answer came too late.
+                if (!(e.getCause() instanceof TopicExistsException)) {
+                    throw e;
+                }
+            }
+        }
+        return missing.stream().map(NewTopic::name).toList();
     }
 }

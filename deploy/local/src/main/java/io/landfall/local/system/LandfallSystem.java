@@ -60,8 +60,6 @@ public final class LandfallSystem {
     /** The consumer group that the bot reads events as. */
     private static final String BOT_GROUP = "landfall-bot";
 
-    private static final Duration FORMAT = Duration.ofSeconds(60);
-
     /** Enough on a busy machine; a process that ends meanwhile is noticed at once. */
     private static final Duration START = Duration.ofMinutes(5);
 
@@ -69,7 +67,7 @@ public final class LandfallSystem {
 
     private final LocalSettings settings;
     private final ProcessTable table;
-    private final JsonHttpClient http = new JsonHttpClient();
+    private final JsonHttpClient http = JsonHttpClient.forCommands();
     private final ProcessDefaults defaults;
     private final Metrics metrics;
     private final Connections connections;
@@ -81,6 +79,7 @@ public final class LandfallSystem {
         this.defaults = new ProcessDefaults(settings);
         this.metrics = new Metrics(settings);
         this.connections = new Connections(
+                http,
                 loopback(settings.port(Setting.PORT_FLINK)),
                 loopback(settings.port(Setting.PORT_WEBHDFS)),
                 settings.hdfs(),
@@ -135,7 +134,7 @@ public final class LandfallSystem {
                 .prepare(() -> {
                     storage.writeConfiguration();
                     if (!storage.isFormatted()) {
-                        table.run(unprepared, BrokerStorage.FORMATTER, storage.formatArguments(), FORMAT);
+                        table.run(unprepared, BrokerStorage.FORMATTER, storage.formatArguments(), START);
                     }
                 })
                 .build();
@@ -159,7 +158,7 @@ public final class LandfallSystem {
                                 unprepared,
                                 HdfsStorage.NAME_NODE,
                                 List.of("-format", "-force", "-nonInteractive"),
-                                FORMAT);
+                                START);
                     }
                 })
                 .build();
