@@ -1,6 +1,7 @@
 package io.landfall.bot.text;
 
 import com.ibm.icu.text.MessageFormat;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.KnownMessages;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,6 +64,11 @@ public final class Texts {
     /** What another part of Landfall says in English; as it is if there is no translation. */
     public String said(String message) {
         return messages.translate(message);
+    }
+
+    /** A message of another part of Landfall. */
+    public String said(Message message) {
+        return message.in(language());
     }
 
     /** A number with separators. */

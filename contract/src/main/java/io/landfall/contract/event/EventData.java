@@ -2,12 +2,14 @@ package io.landfall.contract.event;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -15,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The data of events, with one record per event type. The JSON Schemas are in {@code schema/event/<type>.json}. */
+/**
+ * The data of events, with one record per event type. The JSON Schemas are in {@code schema/event/<type>.json}. A text
+ * for people is English; {@code coded} beside it is the same as a {@link Message}, for readers in any language.
+ */
 public sealed interface EventData {
 
     /**
@@ -25,7 +30,13 @@ public sealed interface EventData {
      * @param state whether processing has started
      * @param waitingFor what is missing, for people; empty if the file is accepted
      */
-    record FileArrived(FileRef file, long bytes, Instant modified, ArrivalState state, Optional<String> waitingFor)
+    record FileArrived(
+            FileRef file,
+            long bytes,
+            Instant modified,
+            ArrivalState state,
+            Optional<String> waitingFor,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Message coded)
             implements EventData {
         /** Value of {@code waitingFor} for a companion or checksum file without a data file. */
         public static final String DATA_FILE = "its data file, which has the same name but for the end";
@@ -46,6 +57,18 @@ public sealed interface EventData {
         /** Shortens the text. */
         public FileArrived {
             waitingFor = waitingFor.map(UntrustedText::message);
+            coded = coded.beside(waitingFor.orElse(""));
+        }
+
+        /** Takes the English text from the message. */
+        public FileArrived(FileRef file, long bytes, Instant modified, ArrivalState state, Message waitingFor) {
+            this(file, bytes, modified, state, waitingFor.ifAny().map(Message::english), waitingFor);
+        }
+
+        /** For programs that write text without codes. */
+        public FileArrived(
+                FileRef file, long bytes, Instant modified, ArrivalState state, Optional<String> waitingFor) {
+            this(file, bytes, modified, state, waitingFor, Message.NONE);
         }
 
         /** Reads events of older versions, which lack {@code state}. */
@@ -55,8 +78,9 @@ public sealed interface EventData {
                 @JsonProperty("bytes") long bytes,
                 @JsonProperty("modified") Instant modified,
                 @JsonProperty("state") Optional<ArrivalState> state,
-                @JsonProperty("waitingFor") Optional<String> waitingFor) {
-            return new FileArrived(file, bytes, modified, state.orElse(ArrivalState.WHOLE), waitingFor);
+                @JsonProperty("waitingFor") Optional<String> waitingFor,
+                @JsonProperty("coded") Message coded) {
+            return new FileArrived(file, bytes, modified, state.orElse(ArrivalState.WHOLE), waitingFor, coded);
         }
     }
 
@@ -92,14 +116,28 @@ public sealed interface EventData {
             RowCounts rows,
             Map<String, Long> rejectsByRule,
             List<RejectedLine> firstRejects,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> notes)
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> notes,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<Message> codedNotes)
             implements EventData {
 
         /** Shortens what is too long for an event. */
         public FileValidated {
             rejectsByRule = EventLimits.rules(rejectsByRule);
             firstRejects = EventLimits.first(firstRejects);
-            notes = EventLimits.notes(notes);
+            codedNotes = EventLimits.codedNotes(codedNotes, notes);
+            notes = EventLimits.notes(notes, codedNotes.size());
+        }
+
+        /** For programs that write text without codes. */
+        public FileValidated(
+                FileRef file,
+                RowCounts rows,
+                Map<String, Long> rejectsByRule,
+                List<RejectedLine> firstRejects,
+                List<String> notes) {
+            this(file, rows, rejectsByRule, firstRejects, notes, List.of());
         }
     }
 
@@ -112,7 +150,7 @@ public sealed interface EventData {
 
         /** Shortens what is too long for an event. */
         public FilePreprocessed {
-            steps = EventLimits.notes(steps);
+            steps = EventLimits.notes(steps, EventLimits.NOTES);
         }
     }
 
@@ -146,11 +184,22 @@ public sealed interface EventData {
      * @param reason error code, such as {@code missing-columns}
      * @param message message for the file's sender
      */
-    record FileFailed(FileRef file, String stage, String reason, String message) implements EventData {
+    record FileFailed(FileRef file, String stage, String reason, String message, Message coded) implements EventData {
 
         /** Shortens the text. */
         public FileFailed {
             message = UntrustedText.message(message);
+            coded = coded.beside(message);
+        }
+
+        /** Takes the English text from the message. */
+        public FileFailed(FileRef file, String stage, String reason, Message message) {
+            this(file, stage, reason, message.english(), message);
+        }
+
+        /** For programs that write text without codes. */
+        public FileFailed(FileRef file, String stage, String reason, String message) {
+            this(file, stage, reason, message, Message.NONE);
         }
     }
 
@@ -160,11 +209,22 @@ public sealed interface EventData {
      * @param action {@code archived} or {@code deleted}: as its contract declares
      * @param detail where it was moved, or why it could not be, for people
      */
-    record FileCleared(FileRef file, String action, String detail) implements EventData {
+    record FileCleared(FileRef file, String action, String detail, Message coded) implements EventData {
 
         /** Shortens the text. */
         public FileCleared {
             detail = UntrustedText.message(detail);
+            coded = coded.beside(detail);
+        }
+
+        /** Takes the English text from the message. */
+        public FileCleared(FileRef file, String action, Message detail) {
+            this(file, action, detail.english(), detail);
+        }
+
+        /** For programs that write text without codes. */
+        public FileCleared(FileRef file, String action, String detail) {
+            this(file, action, detail, Message.NONE);
         }
     }
 
@@ -174,11 +234,23 @@ public sealed interface EventData {
      * @param file the file with the corrected rows
      * @param notes which rows of which files were corrected, and which were not, for people
      */
-    record FileCorrected(FileRef file, List<String> notes) implements EventData {
+    record FileCorrected(
+            FileRef file,
+            List<String> notes,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<Message> codedNotes)
+            implements EventData {
 
         /** Shortens what is too long for an event. */
         public FileCorrected {
-            notes = EventLimits.notes(notes);
+            codedNotes = EventLimits.codedNotes(codedNotes, notes);
+            notes = EventLimits.notes(notes, codedNotes.size());
+        }
+
+        /** For programs that write text without codes. */
+        public FileCorrected(FileRef file, List<String> notes) {
+            this(file, notes, List.of());
         }
     }
 
@@ -189,11 +261,22 @@ public sealed interface EventData {
      * @param reason who withdrew it and why, for people
      * @param arrivedAt when the file arrived first: reports that were made since then may contain its rows
      */
-    record FileWithdrawn(FileRef file, String reason, Instant arrivedAt) implements EventData {
+    record FileWithdrawn(FileRef file, String reason, Instant arrivedAt, Message coded) implements EventData {
 
         /** Shortens the text. */
         public FileWithdrawn {
             reason = UntrustedText.message(reason);
+            coded = coded.beside(reason);
+        }
+
+        /** Takes the English text from the message. */
+        public FileWithdrawn(FileRef file, Message reason, Instant arrivedAt) {
+            this(file, reason.english(), arrivedAt, reason);
+        }
+
+        /** For programs that write text without codes. */
+        public FileWithdrawn(FileRef file, String reason, Instant arrivedAt) {
+            this(file, reason, arrivedAt, Message.NONE);
         }
     }
 
@@ -204,11 +287,22 @@ public sealed interface EventData {
      * @param state its new state
      * @param detail details for people
      */
-    record MountChanged(String path, MountState state, String detail) implements EventData {
+    record MountChanged(String path, MountState state, String detail, Message coded) implements EventData {
 
         /** Shortens the text. */
         public MountChanged {
             detail = UntrustedText.message(detail);
+            coded = coded.beside(detail);
+        }
+
+        /** Takes the English text from the message. */
+        public MountChanged(String path, MountState state, Message detail) {
+            this(path, state, detail.english(), detail);
+        }
+
+        /** For programs that write text without codes. */
+        public MountChanged(String path, MountState state, String detail) {
+            this(path, state, detail, Message.NONE);
         }
     }
 
@@ -231,11 +325,22 @@ public sealed interface EventData {
      * @param state its new state
      * @param detail what happened and what to do, for people
      */
-    record ServiceChanged(String service, ServiceState state, String detail) implements EventData {
+    record ServiceChanged(String service, ServiceState state, String detail, Message coded) implements EventData {
 
         /** Shortens the text. */
         public ServiceChanged {
             detail = UntrustedText.message(detail);
+            coded = coded.beside(detail);
+        }
+
+        /** Takes the English text from the message. */
+        public ServiceChanged(String service, ServiceState state, Message detail) {
+            this(service, state, detail.english(), detail);
+        }
+
+        /** For programs that write text without codes. */
+        public ServiceChanged(String service, ServiceState state, String detail) {
+            this(service, state, detail, Message.NONE);
         }
     }
 
@@ -334,12 +439,30 @@ public sealed interface EventData {
 
     /** See {@link EventType#REPORT_FAILED}. */
     record ReportFailed(
-            String reportId, String dataset, Optional<FileRef> file, String message, Optional<String> commandId)
+            String reportId,
+            String dataset,
+            Optional<FileRef> file,
+            String message,
+            Optional<String> commandId,
+            Message coded)
             implements EventData {
 
         /** Shortens the text. */
         public ReportFailed {
             message = UntrustedText.message(message);
+            coded = coded.beside(message);
+        }
+
+        /** Takes the English text from the message. */
+        public ReportFailed(
+                String reportId, String dataset, Optional<FileRef> file, Message message, Optional<String> commandId) {
+            this(reportId, dataset, file, message.english(), commandId, message);
+        }
+
+        /** For programs that write text without codes. */
+        public ReportFailed(
+                String reportId, String dataset, Optional<FileRef> file, String message, Optional<String> commandId) {
+            this(reportId, dataset, file, message, commandId, Message.NONE);
         }
     }
 
@@ -372,15 +495,38 @@ public sealed interface EventData {
      * @param dataset that the command named, from the streaming job
      */
     record CommandResult(
-            String commandId, Outcome outcome, String message, Optional<String> verb, Optional<String> dataset)
+            String commandId,
+            Outcome outcome,
+            String message,
+            Optional<String> verb,
+            Optional<String> dataset,
+            Message coded)
             implements EventData {
 
         /** Shortens the text. */
         public CommandResult {
             message = UntrustedText.message(message);
+            coded = coded.beside(message);
+        }
+
+        /** Takes the English text from the message. */
+        public CommandResult(
+                String commandId, Outcome outcome, Message message, Optional<String> verb, Optional<String> dataset) {
+            this(commandId, outcome, message.english(), verb, dataset, message);
+        }
+
+        /** For programs that write text without codes. */
+        public CommandResult(
+                String commandId, Outcome outcome, String message, Optional<String> verb, Optional<String> dataset) {
+            this(commandId, outcome, message, verb, dataset, Message.NONE);
         }
 
         /** Creates a result without verb and dataset. */
+        public CommandResult(String commandId, Outcome outcome, Message message) {
+            this(commandId, outcome, message, Optional.empty(), Optional.empty());
+        }
+
+        /** Creates a result without verb, dataset and code. */
         public CommandResult(String commandId, Outcome outcome, String message) {
             this(commandId, outcome, message, Optional.empty(), Optional.empty());
         }
@@ -419,12 +565,66 @@ public sealed interface EventData {
             int parallelismBefore,
             Optional<String> savepoint,
             Optional<String> message,
-            long millis)
+            long millis,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Message coded)
             implements EventData {
 
         /** Shortens the text. */
         public RedeployStep {
             message = message.map(UntrustedText::message);
+            coded = coded.beside(message.orElse(""));
+        }
+
+        /** Takes the English text from the message. */
+        public RedeployStep(
+                String commandId,
+                String verb,
+                DeploymentStep step,
+                String release,
+                int parallelism,
+                String before,
+                int parallelismBefore,
+                Optional<String> savepoint,
+                Message message,
+                long millis) {
+            this(
+                    commandId,
+                    verb,
+                    step,
+                    release,
+                    parallelism,
+                    before,
+                    parallelismBefore,
+                    savepoint,
+                    message.ifAny().map(Message::english),
+                    millis,
+                    message);
+        }
+
+        /** For programs that write text without codes. */
+        public RedeployStep(
+                String commandId,
+                String verb,
+                DeploymentStep step,
+                String release,
+                int parallelism,
+                String before,
+                int parallelismBefore,
+                Optional<String> savepoint,
+                Optional<String> message,
+                long millis) {
+            this(
+                    commandId,
+                    verb,
+                    step,
+                    release,
+                    parallelism,
+                    before,
+                    parallelismBefore,
+                    savepoint,
+                    message,
+                    millis,
+                    Message.NONE);
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.landfall.contract.event;
 
+import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.RejectedLine;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,8 +15,10 @@ import java.util.TreeMap;
  * in the ledger entry.
  */
 final class EventLimits {
-    /** Maximum number of notes. Each has at most 2,000 characters of up to six bytes in JSON. */
+    /** Maximum number of notes. */
     static final int NOTES = 50;
+    /** Maximum size of all notes in JSON, as texts and with codes. */
+    private static final int MAX_NOTE_BYTES = 300_000;
 
     /** Maximum number of paths. Each has at most 200 characters. */
     static final int PATHS = 1_000;
@@ -30,13 +34,35 @@ final class EventLimits {
 
     private EventLimits() {}
 
-    static List<String> notes(List<String> notes) {
-        List<String> kept = new ArrayList<>();
-        notes.stream().limit(NOTES).map(UntrustedText::message).forEach(kept::add);
-        if (notes.size() > NOTES) {
-            kept.set(NOTES - 1, "and " + (notes.size() - NOTES + 1) + " more, see the ledger entry");
+    /** The notes that fit, with codes. If some don't, the last one is their number. */
+    static List<Message> codedNotes(List<Message> coded, List<String> notes) {
+        List<String> texts =
+                notes.stream().limit(NOTES).map(UntrustedText::message).toList();
+        List<Message> messages = Message.beside(coded, texts);
+        List<Message> kept = new ArrayList<>();
+        long bytes = 0;
+        for (int i = 0; i < texts.size() && bytes <= MAX_NOTE_BYTES; i++) {
+            kept.add(messages.get(i));
+            bytes += Json.bytes(texts.get(i)).length + Json.bytes(messages.get(i)).length;
+        }
+        if (kept.size() < notes.size()) {
+            kept.set(kept.size() - 1, omitted(notes.size() - kept.size() + 1));
         }
         return List.copyOf(kept);
+    }
+
+    /** The first notes. If there are more, the last one is their number. */
+    static List<String> notes(List<String> notes, int max) {
+        List<String> kept = new ArrayList<>();
+        notes.stream().limit(max).map(UntrustedText::message).forEach(kept::add);
+        if (notes.size() > max) {
+            kept.set(max - 1, omitted(notes.size() - max + 1).english());
+        }
+        return List.copyOf(kept);
+    }
+
+    private static Message omitted(int count) {
+        return Message.of("note.omitted").with("count", count);
     }
 
     static List<String> paths(List<String> paths) {

@@ -1,8 +1,12 @@
 package io.landfall.contract.ledger;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.time.Instant;
 import java.util.Collections;
@@ -38,6 +42,7 @@ import java.util.TreeMap;
  * @param companions files that came with it
  * @param parameters values of its companions by {@code <companion>.<key>}, sorted by that name; external text
  * @param duplicateOf generation ({@code <fileId>-g<generation>}) that holds the same content, of a duplicate
+ * @param codedNotes the notes for any language
  */
 public record LedgerEntry(
         FileRef file,
@@ -60,7 +65,10 @@ public record LedgerEntry(
         List<String> notes,
         List<KeptCompanion> companions,
         Map<String, String> parameters,
-        Optional<String> duplicateOf) {
+        Optional<String> duplicateOf,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<Message> codedNotes) {
     /** Key of the time in {@link #timings()} when the file was found to be complete in the inbox. */
     public static final String ARRIVED = "arrived";
 
@@ -78,8 +86,57 @@ public record LedgerEntry(
         steps = List.copyOf(steps);
         timings = Map.copyOf(timings);
         notes = notes.stream().map(UntrustedText::message).toList();
+        codedNotes = Message.beside(codedNotes, notes);
         companions = List.copyOf(companions);
         parameters = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(parameters)));
+    }
+
+    /** For programs that write text without codes. */
+    public LedgerEntry(
+            FileRef file,
+            String unit,
+            Status status,
+            Optional<Failure> failure,
+            long bytes,
+            Instant modified,
+            String sha256,
+            String contractVersion,
+            String contractSha256,
+            Optional<RawCopy> raw,
+            RowCounts rows,
+            Map<String, Long> rejectsByRule,
+            List<RejectedLine> firstRejects,
+            List<RangeResult> ranges,
+            List<String> steps,
+            Map<String, Instant> timings,
+            Optional<Integer> supersedes,
+            List<String> notes,
+            List<KeptCompanion> companions,
+            Map<String, String> parameters,
+            Optional<String> duplicateOf) {
+        this(
+                file,
+                unit,
+                status,
+                failure,
+                bytes,
+                modified,
+                sha256,
+                contractVersion,
+                contractSha256,
+                raw,
+                rows,
+                rejectsByRule,
+                firstRejects,
+                ranges,
+                steps,
+                timings,
+                supersedes,
+                notes,
+                companions,
+                parameters,
+                duplicateOf,
+                List.of());
     }
 
     /** Whether a generation's rows count. */
@@ -106,13 +163,25 @@ public record LedgerEntry(
      *
      * @param stage the stage that refused it
      * @param reason a short word for programs, such as {@code missing-columns}
-     * @param message what its sender should read
+     * @param message what its sender should read, in English
+     * @param coded the same for any language
      */
-    public record Failure(String stage, String reason, String message) {
+    public record Failure(String stage, String reason, String message, Message coded) {
 
         /** Shortens the message. */
         public Failure {
             message = UntrustedText.message(message);
+            coded = coded.beside(message);
+        }
+
+        /** Takes the English text from the message. */
+        public Failure(String stage, String reason, Message message) {
+            this(stage, reason, message.english(), message);
+        }
+
+        /** For programs that write text without codes. */
+        public Failure(String stage, String reason, String message) {
+            this(stage, reason, message, Message.NONE);
         }
     }
 
@@ -143,7 +212,8 @@ public record LedgerEntry(
     public LedgerEntry erased() {
         List<RangeResult> counts =
                 ranges.stream().map(range -> range.withParts(List.of())).toList();
-        Optional<Failure> why = failure.map(known -> new Failure(known.stage(), known.reason(), "withdrawn"));
+        Optional<Failure> why =
+                failure.map(known -> new Failure(known.stage(), known.reason(), Message.of("file.erased")));
         return with(why, Optional.empty(), counts, List.of(), List.of(), KeptCompanion.seen(companions), Map.of());
     }
 
@@ -190,7 +260,8 @@ public record LedgerEntry(
                 texts,
                 kept,
                 values,
-                duplicateOf);
+                duplicateOf,
+                texts.isEmpty() ? List.of() : codedNotes);
     }
 
     /** The corrections that its rows were processed with, if there are any. */
@@ -222,7 +293,7 @@ public record LedgerEntry(
         private List<String> steps = List.of();
         private final Map<String, Instant> timings = new TreeMap<>();
         private Optional<Integer> supersedes = Optional.empty();
-        private List<String> notes = List.of();
+        private List<Message> notes = List.of();
         private List<KeptCompanion> companions = List.of();
         private Map<String, String> parameters = Map.of();
         private Optional<String> duplicateOf = Optional.empty();
@@ -316,9 +387,14 @@ public record LedgerEntry(
         }
 
         /** What its sender should read. */
-        public Builder notes(List<String> texts) {
-            notes = texts;
+        public Builder codedNotes(List<Message> messages) {
+            notes = messages;
             return this;
+        }
+
+        /** What its sender should read, as text without codes. */
+        public Builder notes(List<String> texts) {
+            return codedNotes(texts.stream().map(Message::uncoded).toList());
         }
 
         /** What came with it, and the values in it. */
@@ -353,10 +429,11 @@ public record LedgerEntry(
                     steps,
                     timings,
                     supersedes,
-                    notes,
+                    Message.inEnglish(notes),
                     companions,
                     parameters,
-                    duplicateOf);
+                    duplicateOf,
+                    notes);
         }
     }
 }

@@ -1,17 +1,30 @@
 package io.landfall.contract.ledger;
 
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 
 /**
  * A rejected row, for people.
  *
  * @param line where it begins in the file, from 1
- * @param reason everything that is wrong with it
+ * @param reason everything that is wrong with it, in English
+ * @param coded the same for any language, with a message for each fault
  */
-public record RejectedLine(long line, String reason) {
+public record RejectedLine(long line, String reason, Message coded) {
 
     /** Shortens the text. */
     public RejectedLine {
         reason = UntrustedText.message(reason);
+        coded = coded.beside(reason);
+    }
+
+    /** Takes the English text from the message. */
+    public RejectedLine(long line, Message reason) {
+        this(line, reason.english(), reason);
+    }
+
+    /** For programs that write text without codes. */
+    public RejectedLine(long line, String reason) {
+        this(line, reason, Message.NONE);
     }
 }

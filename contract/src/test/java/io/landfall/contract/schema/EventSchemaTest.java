@@ -56,7 +56,7 @@ class EventSchemaTest {
             ObjectNode less = json(data);
             less.remove(name);
             boolean breaks = !Schemas.broken(schema, less).isEmpty();
-            assertThat(breaks).as(name).isEqualTo(!optional.contains(name));
+            assertThat(breaks).as(name).isEqualTo(!optional.contains(name) && !name.startsWith("coded"));
         }
     }
 

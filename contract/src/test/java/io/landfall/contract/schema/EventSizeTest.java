@@ -8,6 +8,7 @@ import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
+import io.landfall.contract.message.Message;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -123,6 +124,9 @@ class EventSizeTest {
         }
         if (type == String.class) {
             return OURS.contains(name) || name.equals("curated") || name.equals("quarantine") ? "p".repeat(200) : LONG;
+        }
+        if (type == Message.class) {
+            return Message.all(Collections.nCopies(3, Message.text(LONG.substring(0, 5_000))));
         }
         if (type == FileRef.class) {
             return FILE;

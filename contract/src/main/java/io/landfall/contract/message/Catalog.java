@@ -1,0 +1,61 @@
+package io.landfall.contract.message;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The sentences of all codes. The resource {@code <area>.properties} has the keys {@code <area>.<name>.<language>}. */
+final class Catalog {
+    /** Codes are also read from events, so a code is checked before it names a resource. */
+    private static final Pattern CODE = Pattern.compile("([a-z][a-z0-9-]*)\\.[a-z0-9.-]+");
+
+    private static final Map<String, Properties> AREAS = new ConcurrentHashMap<>();
+    private static final Map<String, Map<Language, Template>> TEMPLATES = new ConcurrentHashMap<>();
+
+    private Catalog() {}
+
+    /** Empty if the code is unknown. */
+    static Optional<Template> template(String code, Language language) {
+        return Optional.ofNullable(TEMPLATES.computeIfAbsent(code, Catalog::templates))
+                .map(templates -> templates.get(language));
+    }
+
+    private static @Nullable Map<Language, Template> templates(String code) {
+        Matcher parts = CODE.matcher(code);
+        Properties area = parts.matches() ? AREAS.computeIfAbsent(parts.group(1), Catalog::area) : null;
+        if (area == null) {
+            return null;
+        }
+        Map<Language, Template> templates = new EnumMap<>(Language.class);
+        for (Language language : Language.values()) {
+            String text = area.getProperty(code + "." + language.tag());
+            if (text != null) {
+                templates.put(language, new Template(text, language));
+            }
+        }
+        return templates.isEmpty() ? null : templates;
+    }
+
+    private static @Nullable Properties area(String name) {
+        try (InputStream in = Catalog.class.getResourceAsStream(name + ".properties")) {
+            if (in == null) {
+                return null;
+            }
+            Properties sentences = new Properties();
+            sentences.load(new InputStreamReader(in, StandardCharsets.UTF_8));
+            return sentences;
+        } catch (IOException e) {
+            throw new UncheckedIOException("can't read the messages of " + name, e);
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.landfall.contract.message;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The sentence of a code in one language. Quotes and all other braces are plain text.
+ *
+ * <ul>
+ *   <li><code>{name}</code> is a value; the items of a list are separated by commas.
+ *   <li><code>{name: or }</code> is a list with another separator.
+ *   <li><code>{name|row|rows}</code> is the form of a word that fits a number, or the size of a list.
+ * </ul>
+ */
+final class Template {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z][A-Za-z0-9]*)(?::([^{}]*)|\\|([^{}]*))?}");
+
+    private final Language language;
+    private final List<Placeholder> placeholders = new ArrayList<>();
+    private final String end;
+
+    private record Placeholder(String textBefore, String name, String separator, List<String> forms) {}
+
+    Template(String text, Language language) {
+        this.language = language;
+        Matcher found = PLACEHOLDER.matcher(text);
+        int from = 0;
+        while (found.find()) {
+            List<String> forms =
+                    found.group(3) == null ? List.of() : List.of(found.group(3).split("\\|", -1));
+            if (!forms.isEmpty() && forms.size() != language.pluralForms()) {
+                throw new IllegalArgumentException(
+                        found.group() + " needs " + language.pluralForms() + " forms in: " + text);
+            }
+            String separator = Objects.requireNonNullElse(found.group(2), ", ");
+            placeholders.add(new Placeholder(text.substring(from, found.start()), found.group(1), separator, forms));
+            from = found.end();
+        }
+        this.end = text.substring(from);
+    }
+
+    /** Names of the values that it needs. */
+    Set<String> names() {
+        return placeholders.stream().map(Placeholder::name).collect(Collectors.toSet());
+    }
+
+    /** The sentence. A missing value is shown as its placeholder: a faulty message must not hide what it reports. */
+    String fill(Map<String, Object> values) {
+        StringBuilder sentence = new StringBuilder();
+        for (Placeholder placeholder : placeholders) {
+            sentence.append(placeholder.textBefore());
+            Object value = values.get(placeholder.name());
+            if (value == null) {
+                sentence.append('{').append(placeholder.name()).append('}');
+            } else if (placeholder.forms().isEmpty()) {
+                sentence.append(text(value, placeholder.separator()));
+            } else {
+                sentence.append(placeholder.forms().get(language.pluralForm(count(value))));
+            }
+        }
+        return sentence.append(end).toString();
+    }
+
+    private String text(Object value, String separator) {
+        if (value instanceof List<?> items) {
+            return items.stream().map(item -> text(item, separator)).collect(Collectors.joining(separator));
+        }
+        return value instanceof Message message ? message.in(language) : value.toString();
+    }
+
+    private static long count(Object value) {
+        if (value instanceof List<?> items) {
+            return items.size();
+        }
+        return value instanceof Long number ? number : 0;
+    }
+}
