@@ -88,10 +88,10 @@ class CorrectionTest {
         return rows.toString().getBytes(CYRILLIC);
     }
 
-    private static Written export(String dataset, String to) throws IOException {
+    private static Written export(String dataset, String name, String to) throws IOException {
         Hdfs hdfs = Hdfs.connect(job.hdfs().root());
         List<LedgerEntry> rejected = hdfs.ledger().counting(dataset).stream()
-                .filter(entry -> entry.file().name().equals("куст 2026.csv"))
+                .filter(entry -> entry.file().name().equals(name))
                 .toList();
         return new ExportRejects(hdfs).write(rejected, Files.createDirectories(folder.resolve(to)));
     }
@@ -106,7 +106,7 @@ class CorrectionTest {
         job.drop("wells", "куст 2026.csv", wells());
         LedgerEntry first = job.closed("wells", "куст 2026.csv", 1);
         assertThat(first.rows().quarantined()).isEqualTo(500);
-        Written written = export("wells", "out");
+        Written written = export("wells", "куст 2026.csv", "out");
         assertThat(written.rows()).isEqualTo(500);
         assertThat(written.notInWorkbook()).isZero();
 
@@ -165,7 +165,7 @@ class CorrectionTest {
         assertThat(answers("verify")).allMatch(answer -> answer.contains("holds from the raw copy to the footers"));
 
         // A second correction adds to the first; both can be undone.
-        Written left = export("wells", "left");
+        Written left = export("wells", "куст 2026.csv", "left");
         assertThat(left.rows()).isEqualTo(100);
         String csv = Files.readString(left.csv()).replace("-1,Куст", "7,Куст").replace(',', '\t');
         job.drop("wells", "wells.rejects.csv", csv.getBytes(StandardCharsets.UTF_8));
@@ -201,6 +201,47 @@ class CorrectionTest {
 
     private static String text(Row row, int cell) {
         return row.getCell(cell).getStringCellValue();
+    }
+
+    @Test
+    void exportsNoFormulaAndTakesEveryTextBackExactly() throws Exception {
+        job.drop("wells", "=signs.csv", """
+                №;Глубина;Место
+                x;1;=2+2
+                x;1;'=2+2
+                x;1;'t Zand
+                x;1;-1,5
+                x;1;@old
+                x;1;+A1
+                x;1;" a\r\nb\rc\n\t\0 "
+                """.getBytes(CYRILLIC));
+        job.closed("wells", "=signs.csv", 1);
+
+        String csv = Files.readString(export("wells", "=signs.csv", "signs").csv());
+        assertThat(csv)
+                .containsSubsequence(
+                        "\n./=signs.csv,1,1,",
+                        ",'=2+2\r\n",
+                        ",'=2+2\r\n",
+                        ",'t Zand\r\n",
+                        ",\"-1,5\"\r\n",
+                        ",'@old\r\n",
+                        ",'+A1\r\n");
+
+        String corrected = csv.replace(",x,1,", ",-7,1,")
+                .replace("@old", "@new")
+                .replace("./=signs.csv,1,6", "=signs.csv,1,6") // this row as 1.0 wrote it
+                .replace("'+A1", "+A1");
+        job.drop("wells", "wells.rejects-signs.csv", corrected.getBytes(StandardCharsets.UTF_8));
+        assertThat(stored(job.closed("wells", "=signs.csv", 2)))
+                .containsExactly(
+                        "1|-7|1.0|=2+2",
+                        "2|-7|1.0|'=2+2",
+                        "3|-7|1.0|'t Zand",
+                        "4|-7|1.0|-1,5",
+                        "5|-7|1.0|@new",
+                        "6|-7|1.0|+A1",
+                        "7|-7|1.0| a\r\nb\rc\n\t\0 ");
     }
 
     @Test

@@ -53,7 +53,7 @@ final class AnswerFile {
     private static void text(ResultSet rows, Path part, String kind) throws IOException, SQLException {
         try (Writer out = Files.newBufferedWriter(part, StandardCharsets.UTF_8)) {
             if (kind.equals("csv")) {
-                RowsText.csv(rows, out);
+                RowsText.spreadsheetCsv(rows, out);
             } else {
                 RowsText.json(rows, out);
             }
@@ -69,8 +69,11 @@ final class AnswerFile {
         Path text = part.resolveSibling(part.getFileName() + ".csv");
         try (Connection duckdb = DriverManager.getConnection("jdbc:duckdb:");
                 Statement statement = duckdb.createStatement()) {
-            text(rows, text, "csv");
-            statement.execute("COPY (FROM read_csv('" + quoted(text) + "', header = true, auto_detect = false,"
+            try (Writer out = Files.newBufferedWriter(text, StandardCharsets.UTF_8)) {
+                RowsText.csv(rows, out);
+            }
+            statement.execute("COPY (FROM read_csv('" + quoted(text)
+                    + "', header = true, auto_detect = false, allow_quoted_nulls = false,"
                     + " delim = ',', quote = '\"', escape = '\"', columns = {" + String.join(", ", columns) + "})) TO '"
                     + quoted(part) + "' (FORMAT parquet, COMPRESSION zstd)");
         } finally {

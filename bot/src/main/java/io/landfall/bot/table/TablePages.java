@@ -146,7 +146,7 @@ public final class TablePages implements WebFeature {
                 } else {
                     context.contentType("text/csv; charset=utf-8");
                     try (Writer out = new OutputStreamWriter(context.outputStream(), StandardCharsets.UTF_8)) {
-                        RowsText.csv(rows, out);
+                        RowsText.spreadsheetCsv(rows, out);
                     }
                 }
             }

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param files kinds of the files with its good rows that lie beside the reports
  * @param month a column with dates, if there is such a file for each month and not for each file that came
  * @param cassandra a table in Cassandra that has them, too
+ * @param exactCsv whether CSV files are for programs: texts that look like formulas get no apostrophe
  */
 public record PublishRules(
         boolean database,
@@ -23,7 +24,8 @@ public record PublishRules(
         Optional<SameKey> sameKey,
         List<Kind> files,
         Optional<String> month,
-        Optional<KeyTable> cassandra) {
+        Optional<KeyTable> cassandra,
+        boolean exactCsv) {
     /** All rows are in PostgreSQL. */
     public static final PublishRules DEFAULT = new PublishRules(
             true, Optional.empty(), 1, Optional.empty(), List.of(), Optional.empty(), Optional.empty());
@@ -31,6 +33,18 @@ public record PublishRules(
     /** Copies the list. */
     public PublishRules {
         files = List.copyOf(files);
+    }
+
+    /** Rules whose CSV files are for spreadsheets. */
+    public PublishRules(
+            boolean database,
+            Optional<Duration> last,
+            int every,
+            Optional<SameKey> sameKey,
+            List<Kind> files,
+            Optional<String> month,
+            Optional<KeyTable> cassandra) {
+        this(database, last, every, sameKey, files, month, cassandra, false);
     }
 
     /**

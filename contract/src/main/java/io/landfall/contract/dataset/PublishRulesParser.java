@@ -41,7 +41,8 @@ final class PublishRulesParser {
                         .map(text -> new SameKey(key, document.choice(sameKey, Kept.LAST))),
                 kinds,
                 month,
-                keyTable(document, problems, publish.appendProperty("cassandra"), key));
+                keyTable(document, problems, publish.appendProperty("cassandra"), key),
+                document.at(publish.appendProperty("exactCsv")).asBoolean(false));
     }
 
     private static Optional<KeyTable> keyTable(

@@ -170,7 +170,7 @@ final class CorrectFile {
         for (int i = 0; i < reject.texts().size(); i++) {
             Column column = contract.columns().get(i);
             String old = reject.texts().get(i);
-            String text = row.texts().getOrDefault(column.name(), old);
+            String text = row.text(column.name(), old);
             differs |= !text.equals(old);
             texts.put(column.name(), text);
         }

@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.FileRules;
+import io.landfall.contract.text.FormulaEscape;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.arrival.CorrectionName;
@@ -47,8 +48,15 @@ final class CorrectedTable {
      *
      * @param generation the generation of the file that the table was made from
      * @param texts by the names of those columns that the table still has
+     * @param isEscaped whether the table is CSV, in which formulas have a leading apostrophe
      */
-    record Row(int generation, long row, Map<String, String> texts) {}
+    record Row(int generation, long row, Map<String, String> texts, boolean isEscaped) {
+        /** The text that a column has after the correction. */
+        String text(String column, String previous) {
+            String cell = texts.getOrDefault(column, previous);
+            return isEscaped ? FormulaEscape.unescape(cell, previous) : cell;
+        }
+    }
 
     /** The rows by the names of their files. */
     Map<String, List<Row>> read(String name, byte[] content, Instant arrivedAt) throws IOException {
@@ -78,8 +86,12 @@ final class CorrectedTable {
                         texts.put(table.columns().get(column).name(), text(typed, column, row));
                     }
                 }
-                rows.computeIfAbsent(text(typed, 0, row), any -> new ArrayList<>())
-                        .add(new Row(Integer.parseInt(generation), Long.parseLong(number), texts));
+                rows.computeIfAbsent(RejectTable.unescapeFileName(text(typed, 0, row)), any -> new ArrayList<>())
+                        .add(new Row(
+                                Integer.parseInt(generation),
+                                Long.parseLong(number),
+                                texts,
+                                table.format() == FileFormat.CSV));
             }
         });
         if (!problems.isEmpty()) {

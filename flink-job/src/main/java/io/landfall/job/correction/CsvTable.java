@@ -1,5 +1,6 @@
 package io.landfall.job.correction;
 
+import io.landfall.contract.text.FormulaEscape;
 import io.landfall.job.correction.RejectTable.Line;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -7,11 +8,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Writes a table as comma-separated UTF-8 with a byte order mark, by which Excel knows the charset. */
+/** Writes a table as comma-separated UTF-8 with a byte order mark, by which Excel knows the charset. No cell is a formula. */
 final class CsvTable implements AutoCloseable {
     private static final Pattern PLAIN = Pattern.compile("[^\\s\",]([^\"\\r\\n,]*[^\\s\",])?");
 
@@ -24,15 +26,18 @@ final class CsvTable implements AutoCloseable {
     }
 
     void write(Line line) {
+        List<String> cells = new ArrayList<>(line.cells());
+        cells.set(0, RejectTable.escapeFileName(cells.get(0)));
         try {
-            write(line.cells());
+            write(cells);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     private void write(List<String> cells) throws IOException {
-        out.write(cells.stream().map(CsvTable::quoted).collect(Collectors.joining(",")));
+        out.write(
+                cells.stream().map(FormulaEscape::escape).map(CsvTable::quoted).collect(Collectors.joining(",")));
         out.write("\r\n");
     }
 

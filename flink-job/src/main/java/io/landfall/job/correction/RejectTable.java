@@ -3,6 +3,7 @@ package io.landfall.job.correction;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.text.FormulaEscape;
 import io.landfall.job.correction.RejectedRecords.Reject;
 import io.landfall.job.validation.RejectedRow;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ final class RejectTable {
     static final String FILE = "_file";
     static final String GENERATION = "_generation";
     static final String ROW = "_row";
+    private static final String THIS_FOLDER = "./";
     private static final List<String> ABOUT = List.of(FILE, GENERATION, ROW, "_column", "_value", "_reason");
 
     private RejectTable() {}
@@ -31,6 +33,16 @@ final class RejectTable {
      * @param faulty places of the faulty ones
      */
     record Line(List<String> cells, Set<Integer> faulty) {}
+
+    /** A file's name that is no formula. With an apostrophe, it could be the name of another file. */
+    static String escapeFileName(String name) {
+        return FormulaEscape.isFormula(name) ? THIS_FOLDER + name : name;
+    }
+
+    /** The name that a cell of {@link #FILE} means. */
+    static String unescapeFileName(String cell) {
+        return cell.startsWith(THIS_FOLDER) ? cell.substring(THIS_FOLDER.length()) : cell;
+    }
 
     /** The names of all columns. */
     static List<String> header(DatasetContract contract) {

@@ -1,6 +1,7 @@
 package io.landfall.publish.table;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.landfall.contract.text.FormulaEscape;
 import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Writes results for other programs. */
 public final class RowsText {
@@ -27,20 +29,44 @@ public final class RowsText {
         return names;
     }
 
-    /** CSV with a header. Missing values are nothing, and empty texts are {@code ""}. */
+    /** Whether each column of a result from PostgreSQL has numbers. */
+    public static List<Boolean> numbers(ResultSet rows) throws SQLException {
+        List<Boolean> numbers = new ArrayList<>();
+        for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
+            numbers.add(rows.getMetaData().getColumnTypeName(i).matches("int\\d|float\\d|numeric"));
+        }
+        return numbers;
+    }
+
+    /** CSV with a header and exact texts. Missing values are nothing, and empty texts are {@code ""}. */
     public static void csv(ResultSet rows, Appendable out) throws SQLException, IOException {
-        List<String> names = names(rows);
-        out.append(String.join(",", names.stream().map(RowsText::csv).toList())).append('\n');
+        writeCsv(rows, out, UnaryOperator.identity());
+    }
+
+    /** The same CSV, in which no text or name is a {@linkplain FormulaEscape formula}. */
+    public static void spreadsheetCsv(ResultSet rows, Appendable out) throws SQLException, IOException {
+        writeCsv(rows, out, FormulaEscape::escape);
+    }
+
+    private static void writeCsv(ResultSet rows, Appendable out, UnaryOperator<String> escape)
+            throws SQLException, IOException {
+        List<String> names =
+                names(rows).stream().map(escape).map(RowsText::quoted).toList();
+        List<Boolean> numbers = numbers(rows);
+        out.append(String.join(",", names)).append('\n');
         while (rows.next()) {
-            for (int i = 1; i <= names.size(); i++) {
-                String value = rows.getString(i);
-                out.append(i == 1 ? "" : ",").append(value == null ? "" : csv(value));
+            for (int i = 0; i < names.size(); i++) {
+                String value = rows.getString(i + 1);
+                out.append(i == 0 ? "" : ",");
+                if (value != null) {
+                    out.append(numbers.get(i) ? value : quoted(escape.apply(value)));
+                }
             }
             out.append('\n');
         }
     }
 
-    private static String csv(String value) {
+    private static String quoted(String value) {
         return value.isEmpty() || value.matches("(?s).*[\",\\r\\n].*")
                 ? "\"" + value.replace("\"", "\"\"") + "\""
                 : value;
