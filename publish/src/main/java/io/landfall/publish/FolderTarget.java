@@ -1,7 +1,9 @@
 package io.landfall.publish;
 
+import io.landfall.contract.current.FileOrder;
 import io.landfall.contract.dataset.PublishRules;
 import io.landfall.contract.dataset.PublishRules.Kind;
+import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -53,25 +55,49 @@ final class FolderTarget implements Target {
 
     private final Path outbox;
     private final String language;
+    private final Duration betweenMonths;
     private final Map<String, Index> open = new HashMap<>();
     private final Map<Path, Instant> written = new HashMap<>();
-    private final Map<String, Set<String>> changedMonths = new HashMap<>();
+    private final Map<String, MonthlyRows> monthly = new HashMap<>();
 
     /** Writes below the folder for reports. */
     FolderTarget(Path outbox, String language) {
+        this(outbox, language, BETWEEN_MONTHS);
+    }
+
+    /** Waits so long before it writes the monthly files of a dataset again. */
+    FolderTarget(Path outbox, String language, Duration betweenMonths) {
         this.outbox = outbox;
         this.language = language;
+        this.betweenMonths = betweenMonths;
     }
 
     /**
      * What there is of a dataset.
      *
+     * @param sameKey the rule that the monthly files follow
      * @param units that were published
      * @param files the newest generation of each file, by its id
      */
-    private record Index(List<Kind> kinds, Optional<String> month, Set<String> units, Map<String, Output> files) {
+    private record Index(
+            List<Kind> kinds,
+            Optional<String> month,
+            Optional<SameKey> sameKey,
+            Set<String> units,
+            Map<String, Output> files) {
         Index(PublishRules rules) {
-            this(rules.files(), rules.month(), new TreeSet<>(), new TreeMap<>());
+            this(
+                    rules.files(),
+                    rules.month(),
+                    rules.month().flatMap(column -> rules.sameKey()),
+                    new TreeSet<>(),
+                    new TreeMap<>());
+        }
+
+        boolean follows(PublishRules rules) {
+            return kinds.equals(rules.files())
+                    && month.equals(rules.month())
+                    && (month.isEmpty() || sameKey.equals(rules.sameKey()));
         }
 
         /** Names of what lies in the folder, without their endings. */
@@ -85,12 +111,23 @@ final class FolderTarget implements Target {
     /**
      * What there is of a file.
      *
+     * @param modified when it was last changed; missing only in an index of 1.0, which has no {@code sameKey}
      * @param name in the folder, without its ending
      * @param months of its rows, if there is a file for each
      * @param source where those rows are
      */
     private record Output(
-            int generation, Instant sealedAt, String name, Set<String> months, Optional<RowsFile.Source> source) {}
+            int generation,
+            Instant sealedAt,
+            Optional<Instant> modified,
+            String name,
+            Set<String> months,
+            Optional<RowsFile.Source> source) {
+        Optional<MonthlyRows.Input> input() {
+            return source.map(
+                    rows -> new MonthlyRows.Input(new FileOrder(modified.orElse(sealedAt), rows.name()), months, rows));
+        }
+    }
 
     private Path folder(String dataset) {
         return outbox.resolve(dataset).resolve(ROWS);
@@ -98,6 +135,19 @@ final class FolderTarget implements Target {
 
     private Index open(String dataset) {
         return Objects.requireNonNull(open.get(dataset));
+    }
+
+    private MonthlyRows monthly(Dataset dataset) {
+        PublishRules rules = dataset.rules();
+        return monthly.computeIfAbsent(
+                dataset.name(), name -> new MonthlyRows(language, rules.month().orElseThrow(), rules.sameKey()));
+    }
+
+    /** Starts a dataset anew; its files are written without a pause. */
+    private void forget(String dataset) {
+        open.remove(dataset);
+        monthly.remove(dataset);
+        written.remove(folder(dataset));
     }
 
     /** Reads an index. People may have changed it: one that is damaged, or names other places, counts as missing. */
@@ -122,18 +172,19 @@ final class FolderTarget implements Target {
         PublishRules rules = dataset.rules();
         boolean isThere = Files.exists(file);
         if (!isThere) {
-            open.remove(dataset.name());
+            forget(dataset.name());
         }
         if (rules.files().isEmpty() && !isThere) {
             return false;
         }
         Index before = open.get(dataset.name());
         Index index = before != null ? before : read(dataset.name(), file).orElse(new Index(rules));
-        if (!index.kinds().equals(rules.files()) || !index.month().equals(rules.month())) {
+        if (!index.follows(rules)) {
             for (String name : index.names()) {
                 remove(dataset.name(), name);
             }
             Files.delete(file);
+            forget(dataset.name());
             index = new Index(rules);
         }
         open.put(dataset.name(), index);
@@ -172,7 +223,13 @@ final class FolderTarget implements Target {
         } else {
             remove(dataset.name(), name);
         }
-        return new Output(entry.file().generation(), entry.sealedAt(), name, Set.of(), Optional.empty());
+        return new Output(
+                entry.file().generation(),
+                entry.sealedAt(),
+                Optional.of(entry.modified()),
+                name,
+                Set.of(),
+                Optional.empty());
     }
 
     /** Notes which months have rows of a file; they are written once, however many files come together. */
@@ -185,42 +242,37 @@ final class FolderTarget implements Target {
                 ? new RowsFile(language, parts, source.get())
                         .months(dataset.rules().month().orElseThrow())
                 : Set.of();
-        Set<String> changed = changedMonths.computeIfAbsent(dataset.name(), name -> new TreeSet<>());
-        before.ifPresent(output -> changed.addAll(output.months()));
-        changed.addAll(months);
+        before.ifPresent(output -> monthly(dataset).changed(output.months()));
+        monthly(dataset).changed(months);
         return new Output(
-                entry.file().generation(), entry.sealedAt(), entry.file().name(), months, source);
+                entry.file().generation(),
+                entry.sealedAt(),
+                Optional.of(entry.modified()),
+                entry.file().name(),
+                months,
+                source);
+    }
+
+    private boolean hasOutdatedMonths(Dataset dataset) {
+        return dataset.rules().month().isPresent() && monthly(dataset).isOutdated();
     }
 
     private void writeMonths(Dataset dataset, LocalParts parts) throws IOException, InterruptedException, SQLException {
-        Set<String> changed = changedMonths.getOrDefault(dataset.name(), Set.of());
         Path folder = folder(dataset.name());
-        if (changed.isEmpty()
-                || Instant.now()
-                        .isBefore(written.getOrDefault(folder, Instant.EPOCH).plus(BETWEEN_MONTHS))) {
+        Instant due = written.getOrDefault(folder, Instant.EPOCH).plus(betweenMonths);
+        if (!hasOutdatedMonths(dataset) || Instant.now().isBefore(due)) {
             return;
         }
-        for (String month : List.copyOf(changed)) {
-            List<RowsFile.Source> sources = open(dataset.name()).files().values().stream()
-                    .filter(output -> output.months().contains(month))
-                    .flatMap(output -> output.source().stream())
-                    .toList();
-            if (sources.isEmpty()) {
-                remove(dataset.name(), month);
+        List<MonthlyRows.Input> files = open(dataset.name()).files().values().stream()
+                .flatMap(output -> output.input().stream())
+                .toList();
+        monthly(dataset).update(files, parts, (month, rows) -> {
+            if (rows.isPresent()) {
+                write(dataset, month, rows.get());
             } else {
-                write(
-                        dataset,
-                        month,
-                        new RowsFile(
-                                language,
-                                parts,
-                                sources,
-                                dataset.rules().month().orElseThrow(),
-                                month));
-                parts.forget();
+                remove(dataset.name(), month);
             }
-            changed.remove(month);
-        }
+        });
         written.put(folder, Instant.now());
     }
 
@@ -281,9 +333,7 @@ final class FolderTarget implements Target {
         for (Map.Entry<String, Output> file : Map.copyOf(index.files()).entrySet()) {
             if (file.getValue().sealedAt().isBefore(kept)) {
                 if (index.month().isPresent()) {
-                    changedMonths
-                            .computeIfAbsent(dataset.name(), name -> new TreeSet<>())
-                            .addAll(file.getValue().months());
+                    monthly(dataset).changed(file.getValue().months());
                 } else {
                     remove(dataset.name(), file.getValue().name());
                 }
@@ -292,7 +342,7 @@ final class FolderTarget implements Target {
         }
         writeMonths(dataset, parts);
         Path file = Files.createDirectories(folder(dataset.name())).resolve(INDEX);
-        if (!changedMonths.getOrDefault(dataset.name(), Set.of()).isEmpty()) {
+        if (hasOutdatedMonths(dataset)) {
             return; // the index would say that they are written
         }
         boolean isDue = !Files.exists(file)

@@ -1,5 +1,6 @@
 package io.landfall.publish;
 
+import io.landfall.contract.current.KeyRule;
 import io.landfall.contract.dataset.PublishRules.Kept;
 import io.landfall.contract.dataset.PublishRules.SameKey;
 import java.sql.Connection;
@@ -116,7 +117,7 @@ final class KeyedRows {
 
     /** Chooses again among all rows that have one of these keys. Rows without a key, from older contracts, are all shown. */
     private void settle(SameKey rule, String keys) throws SQLException {
-        String order = rule.kept() == Kept.LAST ? " DESC" : "";
+        String order = new KeyRule(rule).precedence("file.modified_at", "file.name COLLATE \"C\"", "row._row");
         String key = each(rule, "row.%s", ", ");
         execute(
                 "CREATE TEMP TABLE touched ON COMMIT DROP AS SELECT DISTINCT * FROM (" + keys + ") AS keys",
@@ -126,7 +127,7 @@ final class KeyedRows {
                 "WITH best AS (SELECT DISTINCT ON (" + key + ") row.ctid AS _place FROM " + waiting
                         + " AS row JOIN touched ON " + isTouched(rule)
                         + " JOIN landfall.files AS file ON file._file = row._file ORDER BY " + key
-                        + ", file.modified_at" + order + ", file.name" + order + "),"
+                        + ", " + order + "),"
                         + " moved AS (DELETE FROM " + waiting + " AS row USING best WHERE row.ctid = best._place"
                         + " RETURNING row.*) INSERT INTO " + shown + " SELECT * FROM moved",
                 "WITH moved AS (DELETE FROM " + waiting + " AS row WHERE " + each(rule, "row.%s IS NULL", " OR ")
@@ -153,13 +154,14 @@ final class KeyedRows {
                 + "' AND rejected._file = row._file AND rejected._row = row._row");
         try (PreparedStatement insert = connection.prepareStatement(
                 "INSERT INTO landfall.rejects SELECT ?, row._file, row._row, NULL, ?, 'sameKey', concat_ws(', ', "
-                        + each(rule, "row.%s", ", ") + "), 'another file has a row with the same key', NULL FROM "
+                        + each(rule, "row.%s", ", ") + "), ?, NULL FROM "
                         + waiting
                         + " AS row JOIN touched ON " + isTouched(rule)
                         + " WHERE NOT EXISTS (SELECT FROM landfall.rejects AS rejected WHERE rejected._file = row._file"
                         + " AND rejected._row = row._row AND rejected.rule = 'sameKey')")) {
             insert.setString(1, dataset);
             insert.setString(2, String.join(", ", rule.columns()));
+            insert.setString(3, KeyRule.REASON);
             insert.execute();
         }
     }

@@ -63,13 +63,13 @@ final class LocalParts implements AutoCloseable {
         return hdfs.modified(part.path()).isPresent();
     }
 
-    /** Copies parts; returns how their rows stand behind {@code FROM}. */
+    /** Copies parts, each once; returns how their rows stand behind {@code FROM}. */
     String rows(List<Part> parts) throws IOException, InterruptedException {
         List<Path> files = new ArrayList<>();
-        for (Part part : parts) {
+        for (String path : parts.stream().map(Part::path).distinct().toList()) {
             Path copy = folder().resolve(copied++ + ".parquet"); // DuckDB remembers what a file of a name holds
             copies.add(copy);
-            hdfs.download(part.path(), copy);
+            hdfs.download(path, copy);
             files.add(copy);
         }
         String names = files.stream().map(file -> "'" + file + "'").collect(Collectors.joining(", "));

@@ -15,7 +15,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,49 +55,76 @@ final class RowsFile {
 
     /** Copies what a file has from HDFS. */
     RowsFile(String language, LocalParts parts, Source file) throws IOException, InterruptedException, SQLException {
-        this(language, parts, List.of(file), Optional.empty(), Optional.empty());
+        this(language, parts, List.of(file), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** Copies what files have of a month from HDFS, by a column with dates; and all of their rejected rows. */
-    RowsFile(String language, LocalParts parts, List<Source> files, String column, String month)
+    /** Copies the current rows of a month from HDFS, by a column with dates; and all rejected rows of their files. */
+    RowsFile(
+            String language,
+            LocalParts parts,
+            List<Source> files,
+            String column,
+            String month,
+            Optional<ReplacedRows> replaced)
             throws IOException, InterruptedException, SQLException {
-        this(language, parts, files, Optional.of(column), Optional.of(month));
+        this(language, parts, files, Optional.of(column), Optional.of(month), replaced);
     }
 
     private RowsFile(
-            String language, LocalParts parts, List<Source> files, Optional<String> column, Optional<String> month)
+            String language,
+            LocalParts parts,
+            List<Source> files,
+            Optional<String> column,
+            Optional<String> month,
+            Optional<ReplacedRows> replaced)
             throws IOException, InterruptedException, SQLException {
         this.language = language;
         this.parts = parts;
         String all = rows(files, Source::good);
         this.columns = parts.columns(all);
-        this.good = all
-                + month.map(text -> " WHERE " + month(column.orElse("")) + " = '" + text + "'")
+        this.good = replaced.map(rows -> rows.removeFrom(all)).orElse(all)
+                + month.map(text -> " WHERE " + month(columns, column.orElse("")) + " = '" + text + "'")
                         .orElse("");
-        this.rejected = files.stream().allMatch(file -> file.rejected().isEmpty()) ? "" : rows(files, Source::rejected);
+        this.rejected =
+                rejected(files, replaced.isPresent() ? replaced.get().rejected(month.orElseThrow()) : Optional.empty());
         this.order = column.filter(columns::containsKey)
                 .map(name -> RowTables.quoted(name) + ", _row")
                 .orElse("_row");
         this.isOfMany = column.isPresent();
     }
 
+    /** The table of rejected rows; an empty text if there are none. */
+    private String rejected(List<Source> files, Optional<String> forTheirKey) throws IOException, InterruptedException {
+        List<String> tables = new ArrayList<>();
+        if (files.stream().anyMatch(file -> !file.rejected().isEmpty())) {
+            tables.add(rows(files, Source::rejected));
+        }
+        forTheirKey.ifPresent(rows -> tables.add(named(files, rows)));
+        return tables.isEmpty() ? "" : "(" + String.join(" UNION ALL BY NAME ", tables) + ")";
+    }
+
     private String rows(List<Source> files, Function<Source, List<Part>> kind)
             throws IOException, InterruptedException {
-        Map<String, Part> its = new LinkedHashMap<>();
-        files.forEach(file -> kind.apply(file).forEach(part -> its.put(part.path(), part)));
+        List<Part> its =
+                files.stream().flatMap(file -> kind.apply(file).stream()).toList();
         if (its.isEmpty()) {
             return "(SELECT NULL AS \"–\", 0 AS _row WHERE false)";
         }
+        return named(files, parts.rows(its));
+    }
+
+    /** The rows of a table that belong to the files, each with the name of its file. */
+    private static String named(List<Source> files, String rows) {
         String names = files.stream()
                 .map(file -> "('" + file.key() + "', '" + file.name().replace("'", "''") + "')")
                 .collect(Collectors.joining(", "));
-        return "(SELECT part.*, _of.name AS _name FROM " + parts.rows(List.copyOf(its.values()))
+        return "(SELECT part.*, _of.name AS _name FROM " + rows
                 + " AS part JOIN (VALUES " + names
                 + ") AS _of (key, name) ON part._file_id || '-g' || part._generation = _of.key)";
     }
 
     /** The month of a row, such as 2026-02. Older parts may lack the column, or have a text in it. */
-    private String month(String column) {
+    static String month(Map<String, String> columns, String column) {
         return columns.containsKey(column)
                 ? "coalesce(nullif(regexp_extract(CAST(" + RowTables.quoted(column)
                         + " AS VARCHAR), '^[0-9]{4}-[0-9]{2}'), ''), 'undated')"
@@ -109,13 +135,18 @@ final class RowsFile {
     Set<String> months(String column) throws IOException, SQLException {
         Set<String> months = new TreeSet<>();
         try (PreparedStatement select =
-                        parts.duckdb().prepareStatement("SELECT DISTINCT " + month(column) + " FROM " + good);
+                        parts.duckdb().prepareStatement("SELECT DISTINCT " + month(columns, column) + " FROM " + good);
                 ResultSet rows = select.executeQuery()) {
             while (rows.next()) {
                 months.add(rows.getString(1));
             }
         }
         return months;
+    }
+
+    /** Whether there are neither good nor rejected rows. */
+    boolean isEmpty() throws IOException, SQLException {
+        return rejected.isEmpty() && count() == 0;
     }
 
     /** How many good rows there are. */
