@@ -3,6 +3,7 @@ package io.landfall.job.sql;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractSql;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.Part;
@@ -98,7 +99,7 @@ public final class ApplySql implements AutoCloseable {
                         + answer.mistakes().get(0)));
             }
             Files.move(its.resolve(SqlProcess.result(0)), in.resolve(dataset + ".parquet"));
-            tables.put(dataset, new Others(List.of(dataset + ".parquet"), List.of()));
+            tables.put(dataset, new Others(List.of(dataset + ".parquet"), List.of(), Optional.empty()));
         }
         FileRef none = new FileRef(contract.dataset(), "0".repeat(16), 1, "");
         SqlRequest request =
@@ -184,7 +185,8 @@ public final class ApplySql implements AutoCloseable {
                     .distinct()
                     .toList();
             List<String> keys = files.stream().map(OtherFile::key).toList();
-            others.put(dataset, new Others(copied(store, parts, folder, dataset + "-"), keys));
+            Optional<SameKey> sameKey = file.inputs().sameKeys().map(rules -> rules.get(dataset));
+            others.put(dataset, new Others(copied(store, parts, folder, dataset + "-"), keys, sameKey));
         }
         return others;
     }

@@ -1,9 +1,11 @@
 package io.landfall.job.sql;
 
 import io.landfall.contract.dataset.ContractSql;
+import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.layout.FileRef;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What the process is to do.
@@ -34,7 +36,8 @@ record SqlRequest(
      * Rows of another dataset.
      *
      * @param files names of the Parquet files that hold them, in {@link SqlProcess#IN}
-     * @param keys the generations whose rows count; all if empty
+     * @param keys the generations whose rows count, from the first file to the last; all if empty
+     * @param sameKey which row of a key is current
      */
-    record Others(List<String> files, List<String> keys) {}
+    record Others(List<String> files, List<String> keys, Optional<SameKey> sameKey) {}
 }

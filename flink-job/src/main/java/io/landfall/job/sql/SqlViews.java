@@ -1,8 +1,10 @@
 package io.landfall.job.sql;
 
+import io.landfall.contract.current.KeyRule;
 import io.landfall.contract.dataset.ContractSql.Check;
 import io.landfall.contract.dataset.ContractSql.Computed;
 import io.landfall.contract.dataset.ContractSql.Place;
+import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.job.sql.SqlAnswer.Mistake;
 import io.landfall.job.sql.SqlAnswer.Stored;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -145,13 +148,24 @@ final class SqlViews implements AutoCloseable {
     }
 
     private void others(String dataset, Others others) throws SQLException {
-        String keys = others.keys().isEmpty()
-                ? ""
-                : others.keys().stream()
-                        .collect(Collectors.joining("', '", " WHERE _file_id || '-g' || _generation IN ('", "')"));
-        engine.execute(
-                "CREATE VIEW \"" + dataset.replace('-', '_') + "\" AS SELECT * EXCLUDE (_file_id, _generation, _row)"
-                        + " FROM read_parquet(" + paths(others.files()) + ", union_by_name=true)" + keys);
+        engine.execute("CREATE VIEW \"" + dataset.replace('-', '_')
+                + "\" AS SELECT * EXCLUDE (_file_id, _generation, _row) FROM " + current(others));
+    }
+
+    /** The current rows of another dataset, as they stand behind {@code FROM}. */
+    private String current(Others others) throws SQLException {
+        String parts = "read_parquet(" + paths(others.files()) + ", union_by_name=true)";
+        Optional<SameKey> rule = others.sameKey();
+        if (rule.isPresent()
+                && engine.columns("SELECT * FROM " + parts)
+                        .keySet()
+                        .containsAll(rule.get().columns())) {
+            String marked = new KeyRule(rule.get()).mark(parts, others.keys());
+            return "(SELECT * EXCLUDE (_is_current) FROM (" + marked + ") WHERE _is_current)";
+        }
+        return others.keys().isEmpty()
+                ? parts
+                : parts + " WHERE _file_id || '-g' || _generation IN ('" + String.join("', '", others.keys()) + "')";
     }
 
     private void input() throws SQLException, SqlMistakeException {
