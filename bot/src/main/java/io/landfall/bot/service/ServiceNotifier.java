@@ -40,7 +40,7 @@ public final class ServiceNotifier implements EventReaction {
         }
         Services.Service now = new Services.Service(changed.service(), changed.state(), changed.detail(), event.time());
         ServiceState known = before.map(Services.Service::state).orElse(ServiceState.RUNNING);
-        if (known == changed.state()) {
+        if (!changed.differsFrom(known, before.map(Services.Service::detail).orElse(""))) {
             return;
         }
         services.keep(transaction, now);

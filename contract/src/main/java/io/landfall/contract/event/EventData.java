@@ -342,6 +342,12 @@ public sealed interface EventData {
         public ServiceChanged(String service, ServiceState state, String detail) {
             this(service, state, detail, Message.NONE);
         }
+
+        /** Whether this is news: another state, or another list of the rows that the publisher can't publish. */
+        public boolean differsFrom(ServiceState knownState, String knownDetail) {
+            return state != knownState
+                    || (service.equals("publish") && state == ServiceState.FAILING && !detail.equals(knownDetail));
+        }
     }
 
     /** State of a service. */

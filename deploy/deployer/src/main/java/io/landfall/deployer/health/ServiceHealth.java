@@ -1,10 +1,15 @@
 package io.landfall.deployer.health;
 
 import io.landfall.contract.event.EventData.ServiceState;
+import io.landfall.contract.message.Message;
 
 /**
  * How a service is.
  *
  * @param detail what was seen, and what to do about it; for people
  */
-record ServiceHealth(ServiceState state, String detail) {}
+record ServiceHealth(ServiceState state, Message detail) {
+    ServiceHealth(ServiceState state, String detail) {
+        this(state, Message.uncoded(detail));
+    }
+}

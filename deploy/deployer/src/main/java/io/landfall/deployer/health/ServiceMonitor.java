@@ -203,7 +203,7 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
     }
 
     private boolean isChange(String service, ServiceHealth finding) {
-        return known.state(service) != finding.state();
+        return known.isNews(new ServiceChanged(service, finding.state(), finding.detail()));
     }
 
     private void publish(String service, ServiceHealth finding, Instant now) throws IOException, InterruptedException {

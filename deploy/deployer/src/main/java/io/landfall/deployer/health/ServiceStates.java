@@ -43,8 +43,17 @@ public final class ServiceStates implements AutoCloseable {
     private void keep(StageEvent event) {
         if (event.data() instanceof ServiceChanged changed) {
             KnownState known = new KnownState(changed.state(), changed.detail(), event.time());
-            newest.merge(changed.service(), known, (old, next) -> old.state() == next.state() ? old : next);
+            newest.merge(
+                    changed.service(),
+                    known,
+                    (old, next) -> changed.differsFrom(old.state(), old.detail()) ? next : old);
         }
+    }
+
+    /** Whether a finding differs from what was read last. */
+    boolean isNews(ServiceChanged finding) {
+        KnownState known = newest.get(finding.service());
+        return finding.differsFrom(state(finding.service()), known == null ? "" : known.detail());
     }
 
     /** The state of one, by what was read last; running if nothing was ever published. */

@@ -32,7 +32,7 @@ public final class StatusPage {
         lines.add(terminal.strong("Processes"));
         for (ProcessStatus process : status.processes()) {
             lines.add(process(process));
-            process.problem().ifPresent(problem -> lines.add(problem(problem)));
+            process.problem().stream().flatMap(String::lines).forEach(line -> lines.add(problem(line)));
         }
         if (status.processes().isEmpty()) {
             lines.add("  none is reported as down or failing");

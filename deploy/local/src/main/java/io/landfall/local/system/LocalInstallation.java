@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
 
 /** The local run, for the commands. */
 public record LocalInstallation(LandfallSystem system) implements Installation {
+    /** Their problems are those of targets and APIs, which a restart does not end. */
+    private static final Set<String> KEEP_THEIR_PROBLEMS = Set.of("publish", "collect");
 
     @Override
     public Connections connections() {
@@ -78,7 +80,8 @@ public record LocalInstallation(LandfallSystem system) implements Installation {
         Optional<String> problem = switch (state) {
             case RUNNING ->
                 known.filter(one -> one.state() != ServiceState.RUNNING)
-                        .filter(one -> since.map(one.since()::isAfter).orElse(true))
+                        .filter(one -> KEEP_THEIR_PROBLEMS.contains(spec.name())
+                                || since.map(one.since()::isAfter).orElse(true))
                         .map(one -> one.problem(log));
             case DIED -> Optional.of("it ended by itself: " + log + " says why, ./landfall up starts it again");
             case STOPPED -> anyRuns ? Optional.of("./landfall up starts it") : Optional.empty();
