@@ -12,6 +12,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,46 +46,53 @@ final class CassandraRows {
         this.parts = parts;
     }
 
-    /** Writes the rows of sealed files with the time of each. */
-    void insert(List<LedgerEntry> entries, Optional<Duration> last, ToLongFunction<LedgerEntry> time)
+    /** Writes the rows of sealed files. */
+    void insert(List<LedgerEntry> entries, Optional<Duration> last)
             throws IOException, InterruptedException, SQLException {
-        Map<String, LedgerEntry> byKey = new HashMap<>();
+        Map<String, Instant> sealed = new HashMap<>();
         Map<String, Part> once = new LinkedHashMap<>();
         for (LedgerEntry entry : entries) {
-            byKey.put(entry.file().key(), entry);
+            sealed.put(entry.file().key(), entry.sealedAt());
             entry.parts(Part.Kind.CURATED).forEach(part -> once.putIfAbsent(part.path(), part));
         }
         for (Part part : once.values()) {
-            String source = parts.rows(List.of(part));
-            Map<String, String> columns = parts.columns(source);
-            prepare(columns);
-            List<String> names = List.copyOf(columns.keySet());
-            PreparedStatement insert = session.prepare("INSERT INTO %s (%s) VALUES (%s) USING TIMESTAMP ? AND TTL ?"
-                    .formatted(
-                            quoted(table.table()),
-                            names.stream().map(CassandraRows::quoted).collect(Collectors.joining(", ")),
-                            names.stream().map(name -> "?").collect(Collectors.joining(", "))));
-            read(source, names, "", row -> {
-                LedgerEntry entry = byKey.get(row.getString("_file_id") + "-g" + row.getInt("_generation"));
-                if (entry != null) {
-                    List<@Nullable Object> values = new ArrayList<>();
-                    for (int i = 1; i <= names.size(); i++) {
-                        values.add(value(row, i));
-                    }
-                    values.add(time.applyAsLong(entry));
-                    values.add(CassandraTarget.secondsLeft(last, entry.sealedAt()));
-                    send(insert.bind(values.toArray()));
-                }
-            });
+            insert(parts.rows(List.of(part)), sealed, last);
             parts.forget();
         }
+    }
+
+    /**
+     * Writes the rows of some files from a table of DuckDB.
+     *
+     * @param sealed when each of these files was sealed, by {@code <fileId>-g<generation>}
+     */
+    void insert(String source, Map<String, Instant> sealed, Optional<Duration> last)
+            throws IOException, InterruptedException, SQLException {
+        Map<String, String> columns = parts.columns(source);
+        prepare(columns);
+        List<String> names = List.copyOf(columns.keySet());
+        PreparedStatement insert = session.prepare("INSERT INTO %s (%s) VALUES (%s) USING TTL ?"
+                .formatted(
+                        quoted(table.table()),
+                        names.stream().map(CassandraRows::quoted).collect(Collectors.joining(", ")),
+                        names.stream().map(name -> "?").collect(Collectors.joining(", "))));
+        read(source, names, "", row -> {
+            Instant sealedAt = sealed.get(row.getString("_file_id") + "-g" + row.getInt("_generation"));
+            if (sealedAt != null) {
+                List<@Nullable Object> values = new ArrayList<>();
+                for (int i = 1; i <= names.size(); i++) {
+                    values.add(value(row, i));
+                }
+                values.add(CassandraTarget.secondsLeft(last, sealedAt));
+                send(insert.bind(values.toArray()));
+            }
+        });
         await();
     }
 
-    /** Removes the rows that an earlier generation of a file had, which were written with a time. */
-    void remove(String fileId, int generation, List<Part> old, long time)
-            throws IOException, InterruptedException, SQLException {
-        PreparedStatement delete = session.prepare("DELETE FROM %s USING TIMESTAMP ? WHERE %s"
+    /** Removes the keys that an earlier generation of a file had. */
+    void remove(String fileId, int generation, List<Part> old) throws IOException, InterruptedException, SQLException {
+        PreparedStatement delete = session.prepare("DELETE FROM %s WHERE %s"
                 .formatted(
                         quoted(table.table()),
                         table.key().stream().map(name -> quoted(name) + " = ?").collect(Collectors.joining(" AND "))));
@@ -96,7 +103,7 @@ final class CassandraRows {
             }
             String source = parts.rows(List.of(part));
             read(source, table.key(), " WHERE _file_id = '" + fileId + "' AND _generation = " + generation, row -> {
-                List<@Nullable Object> values = new ArrayList<>(List.of(time));
+                List<@Nullable Object> values = new ArrayList<>();
                 for (int i = 1; i <= table.key().size(); i++) {
                     values.add(value(row, i));
                 }

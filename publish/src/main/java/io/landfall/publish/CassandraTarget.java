@@ -5,26 +5,28 @@ import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import com.datastax.oss.driver.api.core.type.codec.CodecNotFoundException;
+import io.landfall.contract.dataset.PublishRules.Kept;
 import io.landfall.contract.dataset.PublishRules.KeyTable;
-import io.landfall.contract.json.Json;
+import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
+import io.landfall.publish.CassandraFiles.PublishedFile;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tables in Cassandra, with a row for each primary key. Every row is written with the time at which its file was sealed, so
- * that rows can be written again and in any order. It connects when a contract asks for the first table.
+ * Tables in Cassandra, with a row for each primary key. Files overwrite and delete their keys as they come, and then
+ * {@link CassandraKeys} restores the current rows. It connects when a contract asks for the first table.
  */
 final class CassandraTarget implements Target {
     /** The most that Cassandra takes: 20 years. */
@@ -37,9 +39,6 @@ final class CassandraTarget implements Target {
         this.address = address;
     }
 
-    /** What was published of a file. */
-    private record PublishedFile(int generation, long time, List<Part> parts) {}
-
     private CqlSession session() {
         CqlSession open = session;
         if (open == null) {
@@ -48,9 +47,7 @@ final class CassandraTarget implements Target {
             open.execute("CREATE TABLE IF NOT EXISTS landfall_datasets (dataset text PRIMARY KEY, rules text)");
             open.execute(
                     "CREATE TABLE IF NOT EXISTS landfall_units (dataset text, unit text, PRIMARY KEY (dataset, unit))");
-            open.execute(
-                    "CREATE TABLE IF NOT EXISTS landfall_files"
-                            + " (dataset text, file_id text, generation int, sealed bigint, parts text, PRIMARY KEY (dataset, file_id))");
+            CassandraFiles.prepare(open);
         }
         return open;
     }
@@ -62,7 +59,11 @@ final class CassandraTarget implements Target {
             return false;
         }
         String now = table.get()
-                + dataset.rules().last().map(last -> ", last " + last).orElse("");
+                + dataset.rules().last().map(last -> ", last " + last).orElse("")
+                + dataset.rules()
+                        .sameKey()
+                        .map(rule -> ", sameKey " + rule.kept())
+                        .orElse("");
         Row before = session()
                 .execute("SELECT rules FROM landfall_datasets WHERE dataset = ?", dataset.name())
                 .one();
@@ -87,41 +88,43 @@ final class CassandraTarget implements Target {
     public void publish(Dataset of, String unit, List<LedgerEntry> entries, LocalParts parts)
             throws IOException, InterruptedException, SQLException {
         KeyTable table = of.rules().cassandra().orElseThrow();
-        try {
+        write(table, () -> {
             CassandraRows rows = new CassandraRows(session(), table, parts);
+            CassandraFiles files = new CassandraFiles(session(), of);
             List<LedgerEntry> now = new ArrayList<>();
             for (LedgerEntry entry : entries) {
-                Optional<PublishedFile> before = before(entry);
+                Optional<PublishedFile> before = files.find(entry.file().fileId());
                 boolean isNewer = before.isEmpty()
                         || before.get().generation() < entry.file().generation();
                 if (entry.status().decides() && isNewer) {
                     if (before.isPresent()) {
+                        files.unsettle(before.get().key(), before.get().parts());
                         rows.remove(
                                 entry.file().fileId(),
                                 before.get().generation(),
-                                before.get().parts(),
-                                before.get().time());
+                                before.get().parts());
                     }
+                    files.unsettle(entry.file().key(), entry.parts(Part.Kind.CURATED));
                     now.add(entry);
                 }
             }
             List<LedgerEntry> sealed = now.stream()
                     .filter(entry -> entry.status() == Status.SEALED)
                     .toList();
-            rows.insert(sealed, of.rules().last(), CassandraTarget::micros);
-            for (LedgerEntry entry : now) {
-                session()
-                        .execute(
-                                "INSERT INTO landfall_files (dataset, file_id, generation, sealed, parts) VALUES (?, ?, ?, ?, ?)",
-                                of.name(),
-                                entry.file().fileId(),
-                                entry.file().generation(),
-                                micros(entry),
-                                new String(
-                                        Json.bytes(entry.parts(Part.Kind.CURATED)),
-                                        java.nio.charset.StandardCharsets.UTF_8));
-            }
+            rows.insert(sealed, of.rules().last());
+            now.forEach(files::put);
             session().execute("INSERT INTO landfall_units (dataset, unit) VALUES (?, ?)", of.name(), unit);
+        });
+    }
+
+    private interface Writes {
+        void run() throws IOException, InterruptedException, SQLException;
+    }
+
+    /** Distinguishes rows that the table refuses from a Cassandra that is down. */
+    private static void write(KeyTable table, Writes writes) throws IOException, InterruptedException, SQLException {
+        try {
+            writes.run();
         } catch (InvalidQueryException | CodecNotFoundException | IllegalArgumentException e) {
             throw new UnpublishableException("does not fit the table " + table.table() + ": " + e.getMessage());
         } catch (DriverException e) {
@@ -129,31 +132,23 @@ final class CassandraTarget implements Target {
         }
     }
 
-    private Optional<PublishedFile> before(LedgerEntry entry) {
-        Row row = session()
-                .execute(
-                        "SELECT generation, sealed, parts FROM landfall_files WHERE dataset = ? AND file_id = ?",
-                        entry.file().dataset(),
-                        entry.file().fileId())
-                .one();
-        return Optional.ofNullable(row)
-                .map(file -> new PublishedFile(
-                        file.getInt(0),
-                        file.getLong(1),
-                        List.of(Json.read(
-                                String.valueOf(file.getString(2)).getBytes(java.nio.charset.StandardCharsets.UTF_8),
-                                Part[].class))));
-    }
-
-    /** The time that rows are written with. */
-    private static long micros(LedgerEntry entry) {
-        return ChronoUnit.MICROS.between(Instant.EPOCH, entry.sealedAt());
-    }
-
-    /** Rows end by themselves: they are written with the time that they have left. */
+    /** Settles the keys. Rows expire by themselves: they are written with the time that they have left. */
     @Override
-    public void finish(Dataset dataset, Instant kept, LocalParts parts) {
-        // nothing is left to do
+    public void finish(Dataset of, Instant kept, LocalParts parts)
+            throws IOException, InterruptedException, SQLException {
+        KeyTable table = of.rules().cassandra().orElseThrow();
+        SameKey rule = of.rules().sameKey().orElse(new SameKey(table.key(), Kept.LAST));
+        Optional<Duration> last = of.rules().last();
+        Instant oldest = last.map(Instant.now()::minus).filter(kept::isBefore).orElse(kept);
+        write(table, () -> {
+            CassandraFiles files = new CassandraFiles(session(), of);
+            Map<String, List<Part>> touched = files.unsettled();
+            if (!touched.isEmpty()) {
+                new CassandraKeys(rule, new CassandraRows(session(), table, parts), parts)
+                        .settle(touched, files.since(oldest), last);
+                files.markSettled();
+            }
+        });
     }
 
     /** How many seconds a row has left; 0 if it stays. */
