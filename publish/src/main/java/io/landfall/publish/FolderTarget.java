@@ -83,6 +83,7 @@ final class FolderTarget implements Target {
             List<Kind> kinds,
             Optional<String> month,
             Optional<SameKey> sameKey,
+            boolean exactCsv,
             Set<String> units,
             Map<String, Output> files) {
         Index(PublishRules rules) {
@@ -90,6 +91,7 @@ final class FolderTarget implements Target {
                     rules.files(),
                     rules.month(),
                     rules.month().flatMap(column -> rules.sameKey()),
+                    rules.exactCsv(),
                     new TreeSet<>(),
                     new TreeMap<>());
         }
@@ -97,6 +99,7 @@ final class FolderTarget implements Target {
         boolean follows(PublishRules rules) {
             return kinds.equals(rules.files())
                     && month.equals(rules.month())
+                    && exactCsv == rules.exactCsv()
                     && (month.isEmpty() || sameKey.equals(rules.sameKey()));
         }
 
@@ -312,7 +315,7 @@ final class FolderTarget implements Target {
             Path place = place(dataset.name(), name, kind);
             Files.createDirectories(place.getParent());
             // written as a whole first, since a cloud folder takes files from their beginning to their end
-            Path made = rows.write(kind);
+            Path made = rows.write(kind, dataset.rules().exactCsv());
             Path part = place.resolveSibling("." + place.getFileName() + ".part");
             Files.copy(made, part, StandardCopyOption.REPLACE_EXISTING);
             Files.move(part, place, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

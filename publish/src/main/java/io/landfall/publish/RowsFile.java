@@ -3,6 +3,7 @@ package io.landfall.publish;
 import io.landfall.contract.dataset.PublishRules.Kind;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.text.FormulaEscape;
 import io.landfall.contract.text.KnownMessages;
 import io.landfall.publish.table.RowsWorkbook;
 import io.landfall.publish.table.RowsWorkbook.Heading;
@@ -158,12 +159,12 @@ final class RowsFile {
         }
     }
 
-    /** Writes a file on this machine. */
-    Path write(Kind kind) throws IOException, SQLException {
+    /** Writes a file on this machine; {@code exactCsv} leaves texts that look like formulas as they are. */
+    Path write(Kind kind, boolean exactCsv) throws IOException, SQLException {
         Path file = parts.file("rows" + kind.suffix());
         switch (kind) {
             case XLSX -> workbook(file);
-            case CSV -> csv(file);
+            case CSV -> csv(file, exactCsv);
             case PARQUET -> copy(names(), file, "FORMAT parquet, COMPRESSION zstd");
         }
         return file;
@@ -197,15 +198,11 @@ final class RowsFile {
     }
 
     /** Russian spreadsheets expect a comma in numbers, and a semicolon between cells. */
-    private void csv(Path file) throws IOException, SQLException {
+    private void csv(Path file, boolean isExact) throws IOException, SQLException {
         boolean isRussian = language.equals(RUSSIAN);
         String cells = columns.entrySet().stream()
-                .map(column -> {
-                    String name = RowTables.quoted(column.getKey());
-                    boolean hasPoint = column.getValue().startsWith("DECIMAL")
-                            || column.getValue().equals("DOUBLE");
-                    return isRussian && hasPoint ? "replace(CAST(" + name + " AS VARCHAR), '.', ',') AS " + name : name;
-                })
+                .map(column -> csvCell(column.getKey(), column.getValue(), isExact) + " AS "
+                        + RowTables.quoted(isExact ? column.getKey() : FormulaEscape.escape(column.getKey())))
                 .collect(Collectors.joining(", "));
         Path text = parts.file("text.csv");
         copy(cells, text, "FORMAT csv, HEADER, DELIMITER '" + (isRussian ? ";" : ",") + "'");
@@ -214,6 +211,15 @@ final class RowsFile {
             Files.copy(text, out);
         }
         Files.delete(text);
+    }
+
+    private String csvCell(String column, String type, boolean isExact) {
+        String name = RowTables.quoted(column);
+        if (type.equals("VARCHAR") && !isExact) {
+            return FormulaEscape.escapeInSql(name);
+        }
+        boolean hasPoint = type.startsWith("DECIMAL") || type.equals("DOUBLE");
+        return language.equals(RUSSIAN) && hasPoint ? "replace(CAST(" + name + " AS VARCHAR), '.', ',')" : name;
     }
 
     private void copy(String cells, Path file, String options) throws IOException, SQLException {

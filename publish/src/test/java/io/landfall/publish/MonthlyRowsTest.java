@@ -73,6 +73,7 @@ class MonthlyRowsTest extends PublishedRowsFixture {
         seal(file("b.csv", 1), rows(file("b.csv", 1), "1 AS n, DATE '2026-05-01' AS day"));
         send("c.csv", 1, "2026-05-02");
         JsonNode index = Json.mapper().readTree(written(".published.json").toFile());
+        ((ObjectNode) index).remove("exactCsv");
         index.path("files").forEach(file -> ((ObjectNode) file).remove("modified"));
         Files.write(written(".published.json"), Json.bytes(index));
 

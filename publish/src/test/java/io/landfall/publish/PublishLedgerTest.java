@@ -256,7 +256,7 @@ class PublishLedgerTest extends PublishedRowsFixture {
         Path folder = outbox.resolve("wells-north/rows");
         assertThat(folder.resolve("2026/may.csv")).hasContent("\uFEFF" + """
                         text;share;long;day;utc
-                        =1+1;1,5;12345678901234567;2026-02-28;2026-02-28 01:02:03+00
+                        '=1+1;1,5;12345678901234567;2026-02-28;2026-02-28 01:02:03+00
                         """);
         try (XSSFWorkbook workbook =
                 new XSSFWorkbook(folder.resolve("2026/may.xlsx").toFile())) {
