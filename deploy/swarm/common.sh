@@ -3,6 +3,8 @@
 # shellcheck disable=SC2034,SC2154 # they say here, and use parts
 shopt -s inherit_errexit
 root="$(cd "$here/../.." && pwd)"
+# shellcheck source=deploy/settings.sh
+. "$root/deploy/settings.sh"
 stack=landfall
 parts=(storage messaging processing deployer reporting proxy database collect bot)
 patience=${LANDFALL_PATIENCE:-300} # seconds
@@ -14,14 +16,20 @@ fail() {
 
 # Lines KEY=VALUE of deploy/.env, where the environment does not say otherwise.
 load_settings() {
-  local file="$root/deploy/.env" line key
-  [ -f "$file" ] || return 0
-  while IFS= read -r line || [ -n "$line" ]; do
-    case "$line" in '' | '#'*) continue ;; esac
-    key=${line%%=*}
-    [[ "$line" == *=* && "$key" =~ ^[A-Z_][A-Z0-9_]*$ ]] || fail "$file: '$line' must be KEY=VALUE, a comment (#) or empty"
-    [ -n "${!key+set}" ] || export "$key=${line#*=}"
-  done <"$file"
+  read_env_file "$root/deploy/.env" || exit 1
+  export_env_file
+  patience=${LANDFALL_PATIENCE:-$patience}
+  accept_retired_settings
+}
+
+# Settings of Landfall 0.1.
+accept_retired_settings() {
+  if [ -n "${OPERATOR_IMAGE:-}" ]; then
+    export DEPLOYER_IMAGE=${DEPLOYER_IMAGE:-$OPERATOR_IMAGE}
+    echo "OPERATOR_IMAGE is now called DEPLOYER_IMAGE; $DEPLOYER_IMAGE must be an image of this release (docs/upgrading.md)" >&2
+  fi
+  [ -z "${LANDFALL_TEMPLATES:-}" ] ||
+    echo "LANDFALL_TEMPLATES is ignored: LANDFALL_REPORTS replaces it, where each form is a folder with its Word template (docs/upgrading.md)" >&2
 }
 
 # The host that has what there can be one of only: NameNode, Kafka, ZooKeeper, JobManager, the swarm's manager.

@@ -32,6 +32,7 @@ if [ -n "$data" ] && [ -z "$sure" ]; then
   [ "$answer" = "$stack" ] || fail "nothing was changed"
 fi
 
+load_settings
 docker stack rm "$stack"
 await_end
 docker network rm "$stack" >/dev/null 2>&1 || true

@@ -119,7 +119,8 @@ remove_unknown_blocks "datanode$own"
 # From here on HDFS is ahead of the copy: record that, so that the old copy is not used again, even if the next steps fail.
 docker run --rm --network none -v "${stack}_secondarynamenode:/checkpoint" --entrypoint touch "$HDFS_IMAGE" /checkpoint/taken-over
 if [ -f "$root/deploy/.env" ]; then
-  sed -i '/^LANDFALL_MAIN_HOST=/d' "$root/deploy/.env"
+  # The second expression ends a last line that has no line break.
+  sed -i -E -e '/^\s*(export\s+)?LANDFALL_MAIN_HOST\s*=/d' -e "\$a\\" "$root/deploy/.env"
   echo "LANDFALL_MAIN_HOST=$own" >>"$root/deploy/.env"
 fi
 "$here/deploy.sh" "${options[@]}" ||
