@@ -120,6 +120,22 @@ class PeopleTest {
     }
 
     @Test
+    void takesNeitherANameNorPlainTextForACommand() throws Exception {
+        for (String name : List.of("rows@office.csv", "@home.csv", "a@b c.csv")) {
+            assertThat(sends(ADMIN, name)).contains(name, "What is it?");
+        }
+        assertThat(sends(ADMIN, "/rollback@other_bot")).contains("Not taken");
+        assertThat(says(ADMIN, "office@example.org")).contains("I understand commands only");
+        assertThat(sends(7, "/start " + invitation("admin"))).contains("would like to use Landfall");
+    }
+
+    private String sends(long user, String name) throws InterruptedException {
+        bot.receive(TestUpdates.document(++updates, user, name));
+        bot.show();
+        return last();
+    }
+
+    @Test
     void asksTheAdminsForPeopleWhoWriteToIt() throws Exception {
         assertThat(says(7, "hello")).startsWith("1001 send 2").contains("(id 7)", "As what?");
         assertThat(bot.messenger.shown.get(0)).startsWith("7 send 1").contains("I have asked the admins");

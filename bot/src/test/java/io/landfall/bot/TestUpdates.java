@@ -16,6 +16,12 @@ final class TestUpdates {
         return message(updateId, "\"text\": \"" + text + "\"").replace("1001,", user + ",");
     }
 
+    /** A file of anybody, in a private chat. */
+    static String document(int updateId, long user, String name) {
+        return message(updateId, "\"document\": {\"file_id\": \"f\", \"file_name\": \"" + name + "\"}")
+                .replace("1001,", user + ",");
+    }
+
     /** Anybody presses a button. */
     static String press(int updateId, long user, int messageId, String action) {
         return press(updateId, messageId, action).replace("1001,", user + ",");

@@ -57,7 +57,9 @@ public final class Commands implements IncomingHandler {
     public void answerText(Transaction transaction, String key, Incoming.TextMessage said, Person person) {
         List<String> words = List.of(said.text().strip().split("\\s+", MOST_ARGUMENTS));
         String[] addressed = words.get(0).toLowerCase(Locale.ROOT).split("@", 2);
-        if (addressed.length == 2 && !addressed[1].equals(botName.get().toLowerCase(Locale.ROOT))) {
+        if (said.looksLikeCommand()
+                && addressed.length == 2
+                && !addressed[1].equals(botName.get().toLowerCase(Locale.ROOT))) {
             return;
         }
         String messageKey = "answer:" + key;

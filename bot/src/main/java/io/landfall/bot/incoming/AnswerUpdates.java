@@ -122,6 +122,6 @@ public final class AnswerUpdates {
 
     /** In a private chat everything is; in a group, where the chat is not the person, commands are. */
     private static boolean isForTheBot(Incoming.TextMessage said) {
-        return said.chatId() == said.userId() || said.text().startsWith("/");
+        return said.chatId() == said.userId() || said.looksLikeCommand();
     }
 }

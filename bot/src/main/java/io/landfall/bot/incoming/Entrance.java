@@ -50,7 +50,7 @@ final class Entrance {
 
     private Optional<Person> invited(Transaction transaction, Incoming.TextMessage said) {
         Matcher invitation = INVITATION.matcher(said.text());
-        return invitation.matches()
+        return said.looksLikeCommand() && invitation.matches()
                 ? persons.accept(
                         transaction,
                         invitation.group(1),

@@ -36,7 +36,12 @@ public sealed interface Incoming {
             Optional<String> userName,
             Optional<String> language,
             Optional<Document> document)
-            implements Incoming {}
+            implements Incoming {
+        /** Whether the sender wrote a command. The name of a file never is one. */
+        public boolean looksLikeCommand() {
+            return document.isEmpty() && text.stripLeading().startsWith("/");
+        }
+    }
 
     /**
      * A file that a person sent.
