@@ -9,6 +9,7 @@
 @param Texts texts
 @param Person person
 @param FileView file
+@param String remark
 @param List<FileView> generations
 @param Optional<FileView> successor
 @param List<Reports.Made> reports
@@ -18,6 +19,9 @@
   <p class="${file.state()}"><span class="state">${texts.get("state." + file.state())}</span> ${file.dataset()}@if(file.bytes() > 0) · ${texts.bytes(file.bytes())}@endif</p>
   @if(!file.message().isEmpty())
     <p class="message">${List.of("waiting", "proposed").contains(file.state()) ? texts.get("waits-for") + " " : ""}${texts.said(file.message())}</p>
+  @endif
+  @if(!remark.isEmpty() && successor.isEmpty())
+    <p class="message">${remark}</p>
   @endif
   @if(successor.isPresent())
     <p class="message"><a href="/files/${successor.get().file().key()}">${texts.get("successor", successor.get().file().generation())}</a></p>

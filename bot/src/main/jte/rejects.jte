@@ -10,7 +10,7 @@
   @if(rejects.isEmpty())
     <p class="back"><a href="/">${texts.get("files")}</a></p>
     <h1>${texts.get("rejects")}</h1>
-    <p class="message">${message.isEmpty() ? texts.get("no-answer") : message}</p>
+    @template.pending(texts = texts, message = message)
   @else
     !{RejectedRows found = rejects.get();}
     <p class="back"><a href="/files/${found.file().key()}"><bdi>${found.file().name()}</bdi></a></p>
@@ -20,7 +20,7 @@
         data-generation="${found.file().generation()}" data-sent="${texts.get("rejects.sent")}">
       <table class="rejects">
         <thead><tr>
-          <th class="number">${texts.get("row")}</th><th>${texts.get("reason")}</th>
+          <th class="number">${texts.get("line")}</th><th>${texts.get("reason")}</th>
           @for(String column : found.columns())
             <th data-column="${column}">${column}</th>
           @endfor
@@ -28,10 +28,9 @@
         <tbody>
           @for(RejectedRows.Row row : found.rows())
             <tr data-row="${row.row()}">
-              <td class="number">${texts.number(row.row())}</td><td class="reason">${texts.said(row.reason())}</td>
+              <td class="number">${row.line().map(texts::number).orElse("")}</td><td class="reason">${texts.said(row.coded())}</td>
               @for(int column = 0; column < row.texts().size(); column++)
-                <td><input value="${row.texts().get(column)}" size="${Math.max(6, Math.min(30, row.texts().get(column).length()))}"
-                    aria-label="${found.columns().get(column)}" aria-invalid="${row.faulty().contains(column) ? "true" : "false"}"></td>
+                @template.cell(column = found.columns().get(column), text = row.texts().get(column), isFaulty = row.faulty().contains(column))
               @endfor
             </tr>
           @endfor
@@ -39,6 +38,6 @@
       </table>
     </div>
     <p class="actions"><button id="correct" disabled>${texts.get("rejects.send")}</button>
-      <a class="button" href="/rejects/${found.file().dataset()}/${found.file().fileId()}/workbook" download>${texts.get("rejects.workbook")}</a></p>
+      <a class="button" href="/rejects/${found.file().dataset()}/${found.file().fileId()}/workbook">${texts.get("rejects.workbook")}</a></p>
   @endif
 `)

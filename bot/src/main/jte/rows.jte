@@ -11,6 +11,6 @@
   @if(sample.isPresent())
     @template.table(texts = texts, sample = sample.get())
   @else
-    <p class="message">${message.isEmpty() ? texts.get("no-answer") : message}</p>
+    @template.pending(texts = texts, message = message)
   @endif
 `)

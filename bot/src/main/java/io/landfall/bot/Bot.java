@@ -30,6 +30,7 @@ import io.landfall.bot.file.FileReportButton;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.file.FilesCommand;
 import io.landfall.bot.file.RejectsButton;
+import io.landfall.bot.file.WaitingFiles;
 import io.landfall.bot.incoming.AnswerUpdates;
 import io.landfall.bot.incoming.StoreUpdates;
 import io.landfall.bot.mail.Mails;
@@ -104,6 +105,7 @@ final class Bot implements AutoCloseable {
     private final SentFiles sentFiles;
     private final RejectsButton rejectsButton;
     private final Digests digests;
+    private final WaitingFiles waitingFiles;
     private final Mails mails;
     private final String webHost;
     private volatile String name = "";
@@ -168,8 +170,9 @@ final class Bot implements AutoCloseable {
         this.pages = List.of(
                 visitors,
                 changes,
+                webCommands,
                 Pages.language(),
-                new FilePages(database, files, datasets, reports, webCommands),
+                new FilePages(database, files, datasets, reports, webCommands, settings.eraseAfter()),
                 new SamplePages(webCommands, hdfs),
                 new RejectPages(webCommands, hdfs),
                 new Uploads(inbox, webCommands),
@@ -178,11 +181,13 @@ final class Bot implements AutoCloseable {
                 new TablePages(settings.rows()),
                 new ReportPages(database, reports, datasets, new OutboxDocuments(settings.outbox()), webCommands),
                 new SystemPage(database, clock, settings.tools(), messages, mails, webCommands));
+        FileNotifier fileNotifier = new FileNotifier(files, digests, datasets, chats, messages, settings.eraseAfter());
+        this.waitingFiles = new WaitingFiles(database, files, inbox, fileNotifier);
         List<EventReaction> reactions = List.of(
                 changes,
                 webCommands,
                 datasets,
-                new FileNotifier(files, digests, datasets, chats, messages),
+                fileNotifier,
                 new MountNotifier(new Mounts(), mails, chats, messages),
                 new ServiceNotifier(new Services(), mails, chats, messages),
                 new DeploymentNotifier(new Deployments(), chats, messages),
@@ -208,6 +213,11 @@ final class Bot implements AutoCloseable {
     /** Does what is due. */
     WatchDatasets watchDatasets() {
         return watchDatasets;
+    }
+
+    /** Finds the files that no longer wait. */
+    WaitingFiles waitingFiles() {
+        return waitingFiles;
     }
 
     /** Serves the pages on a port; 0 for any free one. */
@@ -251,6 +261,7 @@ final class Bot implements AutoCloseable {
         workers.add(BackgroundWorker.start("publish", toPublish, publish::publishWaiting));
         work("mail", mails::sendNext);
         work("digests", digests::showChanged);
+        work("waiting-files", waitingFiles::check);
         work("schedules", watchDatasets::look);
         work("forget-updates", answerUpdates::forgetOld);
         work("forget-events", takeEvents::forgetOld);

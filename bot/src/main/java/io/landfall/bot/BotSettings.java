@@ -9,6 +9,7 @@ import io.landfall.contract.settings.Settings;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +32,7 @@ import java.util.Set;
  * @param outbox folder with the reports
  * @param inbox folder that people put files into
  * @param sentinel name of the file in the inbox that proves that it is mounted; empty for none
+ * @param eraseAfter how long the job keeps the copies of a withdrawn file
  * @param hdfs Landfall's root on HDFS
  * @param webHdfs the NameNode's HTTP address
  * @param webPort port of the pages, on loopback
@@ -51,6 +53,7 @@ public record BotSettings(
         Path outbox,
         Path inbox,
         String sentinel,
+        Duration eraseAfter,
         URI hdfs,
         URI webHdfs,
         int webPort,
@@ -115,6 +118,7 @@ public record BotSettings(
                 settings.path(Setting.OUTBOX),
                 settings.path(Setting.INBOX),
                 settings.text(Setting.SENTINEL).equals("none") ? "" : settings.text(Setting.SENTINEL),
+                settings.duration(Setting.ERASE_AFTER),
                 settings.uri(Setting.HDFS),
                 settings.uri(Setting.WEBHDFS),
                 settings.count(Setting.PORT_WEB),

@@ -1,5 +1,7 @@
 package io.landfall.bot;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.landfall.bot.database.Database;
@@ -13,6 +15,7 @@ import io.landfall.contract.event.StageEvent;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +33,7 @@ final class LoneBot implements AutoCloseable {
     final Bot bot;
     private final SendMessages send;
 
+    private static final ObjectMapper UPDATES = new ObjectMapper();
     private static final MailAccount MAIL =
             new MailAccount(URI.create("smtp://127.0.0.1:1"), "", "landfall@example.org", List.of());
 
@@ -58,6 +62,7 @@ final class LoneBot implements AutoCloseable {
                 folder,
                 folder.resolve("inbox"),
                 "",
+                Duration.ofDays(7),
                 URI.create("hdfs://127.0.0.1/landfall"),
                 webHdfs,
                 0,
@@ -81,7 +86,7 @@ final class LoneBot implements AutoCloseable {
     /** Takes an update as Telegram writes it, and answers it. */
     void receive(String update) {
         try {
-            bot.storeUpdates().accept(List.of(new ObjectMapper().readValue(update, Update.class)));
+            bot.storeUpdates().accept(List.of(UPDATES.readValue(update, Update.class)));
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(update, e);
         }
@@ -97,7 +102,19 @@ final class LoneBot implements AutoCloseable {
         });
     }
 
-    private void answer(StageEvent event, UnaryOperator<String> messageOfReason, EventData.Outcome outcome) {
+    /** Waits for the next command, which gets no answer by itself. */
+    StageEvent awaitCommand() throws Exception {
+        List<StageEvent> published = new ArrayList<>();
+        Eventually.holds(() -> {
+            bot.publishEvents(published::add).publishWaiting();
+            return !published.isEmpty();
+        });
+        assertThat(published).hasSize(1);
+        return published.get(0);
+    }
+
+    /** Answers a command in the place of the job. */
+    void answer(StageEvent event, UnaryOperator<String> messageOfReason, EventData.Outcome outcome) {
         if (event.data() instanceof EventData.Command command) {
             String message = messageOfReason.apply(command.arguments().getOrDefault("reason", ""));
             bot.takeEvents()

@@ -7,11 +7,13 @@ import com.deque.html.axecore.selenium.AxeBuilder;
 import io.landfall.bot.web.WebServer;
 import io.landfall.chat.Browser;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RejectedRows;
 import io.landfall.contract.ledger.TableSample;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.contract.store.ProposedContract.Question;
@@ -20,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -27,6 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -102,7 +107,11 @@ final class PagesInTheBrowserTest {
                         weather,
                         List.of("station", "level"),
                         List.of(new RejectedRows.Row(
-                                7, "'level': '3o5' is not a number such as 12.5", List.of(1), List.of("A1", "3o5"))),
+                                7,
+                                8,
+                                Message.uncoded("'level': '3o5' is not a number such as 12.5"),
+                                List.of(1),
+                                List.of("A1", "3o5"))),
                         1));
         hdfs.write(
                 Layout.draft("lakes"),
@@ -243,16 +252,69 @@ final class PagesInTheBrowserTest {
         browser.await("[aria-invalid=true]").sendKeys(Keys.chord(Keys.CONTROL, "a"), "3.5", Keys.TAB);
         browser.await("#correct:enabled").sendKeys(Keys.ENTER);
         browser.await("#notice");
-        Path inbox = folder.resolve("inbox").resolve(weather.dataset());
-        Path sent;
-        try (Stream<Path> files = Files.list(inbox)) {
-            sent = files.filter(file -> file.getFileName().toString().startsWith("climate-daily.rejects "))
-                    .findFirst()
-                    .orElseThrow();
-        }
-        assertThat(sent)
-                .content()
-                .isEqualTo("\"_file\",\"_generation\",\"_row\",\"level\",\"station\"\r\n"
+        assertThat(sentTo(weather.dataset()))
+                .isEqualTo("\uFEFF\"_file\",\"_generation\",\"_row\",\"level\",\"station\"\r\n"
                         + "\"weather.csv\",\"1\",\"7\",\"3.5\",\"A1\"");
+    }
+
+    @Test
+    void sendsUntouchedCellsBackExactlyAndShowsTheLine() throws Exception {
+        FileRef file = new FileRef("diary", FileRef.idOf("diary", "may.csv"), 1, "may.csv");
+        List<String> untouched =
+                List.of("a\nb", "\r\na\rb\n", " \ta\u00A0 ", "a\0\u0085b", "</textarea>&amp;\n", "'=A1", "=A1", "");
+        List<String> texts =
+                Stream.concat(Stream.of("=six", "\r\none"), untouched.stream()).toList();
+        hdfs.write(
+                Layout.rejects("diary", file.fileId()),
+                new RejectedRows(
+                        file,
+                        List.of("a", "b", "c", "d", "e", "f", "g", "h", "i", "j"),
+                        List.of(new RejectedRows.Row(3, 12, Message.text("too long"), List.of(0), texts)),
+                        1));
+        open("/rejects/diary/" + file.fileId());
+
+        assertThat(browser.await("td.number").getText()).isEqualTo("12");
+        browser.await("[aria-label=a]").sendKeys(Keys.chord(Keys.CONTROL, "a"), "'6");
+        browser.await("[aria-label=b]").sendKeys(Keys.ENTER, "two");
+        browser.await("[aria-label=d]").sendKeys("x", Keys.BACK_SPACE);
+        browser.screenshot("rejects-line-breaks");
+        browser.await("#correct:enabled").click();
+        browser.await("#notice");
+
+        assertThat(sentTo("diary"))
+                .endsWith("\"3\",\"''6\",\"\r\none\r\ntwo\",\"" + String.join("\",\"", untouched) + "\"");
+    }
+
+    @Test
+    void showsResultsThatComeLateWithoutSendingTheirCommandsAgain(@TempDir Path other) throws Exception {
+        try (LoneBot slow = new LoneBot(other, hdfs.address());
+                WebServer its = slow.bot.pages(0)) {
+            browser.driver().get("http://127.0.0.1:" + its.port() + "/reports");
+            browser.await("form.drop button.main").click();
+            StageEvent report = slow.awaitCommand();
+            slow.clock.pass(Duration.ofMinutes(1));
+            browser.await("#notice:not(.bad)");
+            slow.answer(report, any -> "too late", EventData.Outcome.REFUSED);
+            browser.await("#notice.bad", "too late");
+
+            Future<?> opened = CompletableFuture.runAsync(
+                    () -> browser.driver().get("http://127.0.0.1:" + its.port() + pages.get("rejects")));
+            StageEvent rejects = slow.awaitCommand();
+            slow.clock.pass(Duration.ofMinutes(1));
+            opened.get();
+            browser.await("[data-pending]");
+            slow.answer(rejects, any -> "done", EventData.Outcome.DONE);
+            assertThat(browser.await("[aria-invalid=true]").getAttribute("value"))
+                    .isEqualTo("3o5");
+        }
+    }
+
+    private static String sentTo(String dataset) throws Exception {
+        try (Stream<Path> files = Files.list(folder.resolve("inbox").resolve(dataset))) {
+            return Files.readString(
+                    files.filter(file -> file.getFileName().toString().startsWith(dataset + ".rejects "))
+                            .findFirst()
+                            .orElseThrow());
+        }
     }
 }

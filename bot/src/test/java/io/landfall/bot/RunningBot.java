@@ -51,6 +51,7 @@ final class RunningBot implements AutoCloseable {
                 folder.resolve("outbox"),
                 folder.resolve("inbox"),
                 "",
+                Duration.ofDays(7),
                 URI.create("hdfs://127.0.0.1/landfall"),
                 URI.create("http://127.0.0.1:1"),
                 0,

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.web.WebServer;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -12,8 +14,10 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,12 +31,14 @@ class WebPagesTest {
     private Path folder;
 
     private final HttpClient browser = HttpClient.newHttpClient();
+    private NameNodeStub hdfs;
     private LoneBot bot;
     private WebServer server;
 
     @BeforeEach
-    void starts() {
-        bot = new LoneBot(folder);
+    void starts() throws Exception {
+        hdfs = new NameNodeStub();
+        bot = new LoneBot(folder, hdfs.address(), LoneBot.CHAT);
         server = bot.bot.pages(0);
     }
 
@@ -40,6 +46,7 @@ class WebPagesTest {
     void stops() {
         server.close();
         bot.close();
+        hdfs.close();
     }
 
     @Test
@@ -142,6 +149,7 @@ class WebPagesTest {
         assertThat(get("/reports/climate-daily-r1/docx").statusCode()).isEqualTo(404);
         assertThat(get("/reports/other/pdf").statusCode()).isEqualTo(404);
         bot.take(List.of(TestEvents.withdrawn(file)));
+        assertThat(get("/files/" + file.fileId() + "-g2").body()).contains("removed 7 days after the withdrawal");
         assertThat(get("/reports/climate-daily-r1/pdf").statusCode()).isEqualTo(404);
     }
 
@@ -158,6 +166,95 @@ class WebPagesTest {
                 HttpResponse.BodyHandlers.ofString());
         assertThat(answer.statusCode()).isEqualTo(409);
         assertThat(answer.body()).isEqualTo("refused: it holds names");
+    }
+
+    @Test
+    void waitsForAWorkbookThatTakesMinutesAndFailsVisiblyWithoutOne() throws Exception {
+        FileRef file = TestEvents.file("weather.csv");
+        String page = "/rejects/climate-daily/" + file.fileId();
+        hdfs.write(Layout.rejectsWorkbook(file.dataset(), file.fileId()), "the workbook");
+
+        Future<HttpResponse<String>> slow = begin(page + "/workbook");
+        StageEvent command = bot.awaitCommand();
+        for (int round = 0; round < 2; round++) { // The page gives up, and at last sends its command again.
+            Future<HttpResponse<String>> rows = begin(page);
+            bot.awaitCommand();
+            bot.clock.pass(Duration.ofMinutes(round == 0 ? 6 : 1));
+            assertThat(rows.get().body()).contains("data-pending");
+        }
+        bot.answer(command, any -> "4 rejected rows", EventData.Outcome.DONE);
+        assertThat(slow.get().body()).isEqualTo("the workbook");
+
+        Future<HttpResponse<String>> refused = begin(page + "/workbook");
+        bot.answer(bot.awaitCommand(), any -> "it is not sealed", EventData.Outcome.REFUSED);
+        assertThat(refused.get().statusCode()).isEqualTo(409);
+        assertThat(refused.get().body()).contains("was not made", "it is not sealed");
+
+        Future<HttpResponse<String>> unanswered = begin(page + "/workbook");
+        bot.awaitCommand();
+        bot.clock.pass(Duration.ofMinutes(11));
+        assertThat(unanswered.get().statusCode()).isEqualTo(504);
+    }
+
+    @Test
+    void listsAWaitingFileOnlyWhileItIsInTheInbox() throws Exception {
+        Path stray = inInbox("climate-daily/memo.txt");
+        bot.take(List.of(TestEvents.waiting(TestEvents.file("memo.txt"), 0, "another name")));
+        assertThat(checkedList()).contains("memo.txt");
+
+        Files.move(folder.resolve("inbox"), folder.resolve("unmounted"));
+        assertThat(checkedList()).contains("memo.txt");
+        Files.move(folder.resolve("unmounted"), folder.resolve("inbox"));
+
+        Files.delete(stray);
+        assertThat(checkedList()).contains("No file has arrived yet");
+        bot.receive(TestUpdates.text(1, LoneBot.CHAT, "/files"));
+        bot.show();
+        assertThat(bot.messenger.shown)
+                .anyMatch(shown -> shown.startsWith("1001 edit 1") && shown.contains("no longer in the inbox"))
+                .anyMatch(shown -> shown.contains("No file has landed yet"));
+
+        Files.createFile(stray);
+        assertThat(checkedList()).contains("memo.txt");
+    }
+
+    @Test
+    void findsOutWhichFilesStillWait() throws Exception {
+        FileRef stored = TestEvents.file("may.csv");
+        FileRef removed = new FileRef(stored.dataset(), stored.fileId(), 2, stored.name());
+        inInbox("climate-daily/may.yaml");
+        inInbox("climate-daily/june.yaml");
+        inInbox("Climate daily/proposed.csv");
+        bot.take(TestEvents.wholeWay(stored));
+        bot.take(List.of(
+                TestEvents.waiting(removed, 90, "its end"),
+                TestEvents.waiting(TestEvents.file("may.yaml"), 0, EventData.FileArrived.DATA_FILE),
+                TestEvents.waiting(TestEvents.file("june.yaml"), 0, EventData.FileArrived.DATA_FILE),
+                TestEvents.waiting(TestEvents.file("proposed.csv"), 0, EventData.FileArrived.PROPOSED),
+                TestEvents.waiting(TestEvents.file("deleted.csv"), 0, EventData.FileArrived.PROPOSED)));
+
+        assertThat(checkedList())
+                .contains(stored.key(), "june.yaml", "proposed.csv")
+                .doesNotContain(removed.key(), "may.yaml", "deleted.csv");
+
+        bot.take(TestEvents.wholeWay(removed));
+        assertThat(checkedList()).contains(removed.key()).doesNotContain(stored.key());
+    }
+
+    private Path inInbox(String path) throws Exception {
+        Path file = folder.resolve("inbox").resolve(path);
+        Files.createDirectories(file.getParent());
+        return Files.createFile(file);
+    }
+
+    private String checkedList() throws Exception {
+        bot.bot.waitingFiles().check();
+        return get("/").body();
+    }
+
+    private Future<HttpResponse<String>> begin(String path) {
+        return browser.sendAsync(
+                request(path).timeout(Duration.ofMinutes(1)).build(), HttpResponse.BodyHandlers.ofString());
     }
 
     private HttpResponse<String> get(String path, String... headers) throws Exception {

@@ -27,6 +27,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +37,7 @@ public final class MessagePages implements WebFeature {
     private static final Logger LOG = LoggerFactory.getLogger(MessagePages.class);
     private static final int MOST = 20;
     private static final int MOST_CHARACTERS = 2_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** What a message in Avro has beside its texts. */
     private static final Pattern BETWEEN_TEXTS = Pattern.compile("[\\p{Cntrl}\\uFFFD]+");
@@ -97,7 +98,7 @@ public final class MessagePages implements WebFeature {
                 ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
                 false,
                 ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                (int) PATIENCE.toMillis(),
+                (int) TIMEOUT.toMillis(),
                 ConsumerConfig.FETCH_MAX_BYTES_CONFIG,
                 4 << 20);
         try (Consumer<byte[], byte[]> consumer =
@@ -121,9 +122,11 @@ public final class MessagePages implements WebFeature {
                     partition, Math.max(begins.getOrDefault(partition, 0L), ends.getOrDefault(partition, 0L) - MOST));
         }
         List<Message> messages = new ArrayList<>();
-        Instant deadline = Instant.now().plus(PATIENCE);
-        while (partitions.stream().anyMatch(each -> consumer.position(each) < ends.getOrDefault(each, 0L))
-                && Instant.now().isBefore(deadline)) {
+        Instant deadline = Instant.now().plus(TIMEOUT);
+        while (partitions.stream().anyMatch(each -> consumer.position(each) < ends.getOrDefault(each, 0L))) {
+            if (Instant.now().isAfter(deadline)) { // those that were read so far are not the newest
+                throw new TimeoutException("not all messages came within " + TIMEOUT.toSeconds() + " s");
+            }
             consumer.poll(Duration.ofMillis(200)).forEach(record -> messages.add(message(record, topic)));
         }
         return messages.stream()

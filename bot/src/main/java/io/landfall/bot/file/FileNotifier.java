@@ -10,6 +10,7 @@ import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -25,14 +26,22 @@ public final class FileNotifier implements EventReaction {
     private final Datasets datasets;
     private final Chats chats;
     private final OutgoingMessages messages;
+    private final Duration eraseAfter;
 
     /** Takes its parts. */
-    public FileNotifier(FileStates files, Digests digests, Datasets datasets, Chats chats, OutgoingMessages messages) {
+    public FileNotifier(
+            FileStates files,
+            Digests digests,
+            Datasets datasets,
+            Chats chats,
+            OutgoingMessages messages,
+            Duration eraseAfter) {
         this.files = files;
         this.digests = digests;
         this.datasets = datasets;
         this.chats = chats;
         this.messages = messages;
+        this.eraseAfter = eraseAfter;
     }
 
     /** Key of the message of a file in a chat. */
@@ -68,7 +77,8 @@ public final class FileNotifier implements EventReaction {
         }
     }
 
-    private void show(Transaction transaction, FileState state, Instant happened) {
+    /** Keeps a state, and shows it in the chats that were subscribed when it happened. */
+    void show(Transaction transaction, FileState state, Instant happened) {
         files.keep(transaction, state);
         boolean isQuiet = state.file().wasCollected() && state.failed().isEmpty();
         if (isQuiet || digests.change(transaction, state.file())) {
@@ -81,7 +91,7 @@ public final class FileNotifier implements EventReaction {
                     transaction,
                     key,
                     chatId,
-                    FileText.of(state, datasets.title(state.file().dataset()), texts));
+                    FileText.of(state, datasets.title(state.file().dataset()), eraseAfter, texts));
             if (state.withdrawn().isPresent()) {
                 messages.changeAnswers(transaction, key, Content.Text.of(texts.get("file.withdrawn")));
             }

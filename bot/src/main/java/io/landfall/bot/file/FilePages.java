@@ -6,10 +6,13 @@ import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.report.Reports;
+import io.landfall.bot.text.Texts;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.layout.FileRef;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -35,14 +38,22 @@ public final class FilePages implements WebFeature {
     private final Datasets datasets;
     private final Reports reports;
     private final WebCommands commands;
+    private final Duration eraseAfter;
 
     /** Takes its parts. */
-    public FilePages(Database database, FileStates files, Datasets datasets, Reports reports, WebCommands commands) {
+    public FilePages(
+            Database database,
+            FileStates files,
+            Datasets datasets,
+            Reports reports,
+            WebCommands commands,
+            Duration eraseAfter) {
         this.database = database;
         this.files = files;
         this.datasets = datasets;
         this.reports = reports;
         this.commands = commands;
+        this.eraseAfter = eraseAfter;
     }
 
     @Override
@@ -111,7 +122,7 @@ public final class FilePages implements WebFeature {
         FileRef file = state.file();
         List<FileView> generations =
                 database.inTransaction(transaction -> files.generations(transaction, file.fileId())).stream()
-                        .filter(other -> !other.wentOn())
+                        .filter(other -> !other.wentOn() && other.waitEnd().isEmpty())
                         .sorted(Comparator.comparing(
                                         (FileState other) -> other.file().generation())
                                 .reversed())
@@ -124,6 +135,8 @@ public final class FilePages implements WebFeature {
                 context,
                 "file",
                 Map.of(
+                        "remark",
+                        remark(state, Pages.texts(context)),
                         "successor",
                         successor,
                         "file",
@@ -134,13 +147,19 @@ public final class FilePages implements WebFeature {
                         database.inTransaction(transaction -> reports.of(transaction, file))));
     }
 
+    private String remark(FileState state, Texts texts) {
+        return state.withdrawn().isPresent()
+                ? FileText.erasure(eraseAfter, texts)
+                : state.waitEnd().map(end -> texts.get(end.textKey())).orElse("");
+    }
+
     private FileState state(Context context) {
         String key = context.pathParam("key");
         return database.inTransaction(transaction -> files.find(transaction, key))
                 .orElseThrow(() -> new NotFoundResponse(key));
     }
 
-    private void change(Context context) throws InterruptedException {
+    private void change(Context context) throws IOException, InterruptedException {
         String verb = context.pathParam("verb");
         if (!VERBS.contains(verb)) {
             throw new NotFoundResponse(verb);

@@ -58,6 +58,9 @@ record FileState(
     /** It waits to be taken. */
     static final String WAITING = "WAITING";
 
+    /** It waited, and no longer does. */
+    static final String WAIT_ENDED = "WAIT_ENDED";
+
     /** It was taken as another generation. */
     static final String WENT_ON = "WENT_ON";
 
@@ -74,8 +77,9 @@ record FileState(
      *
      * @param since when this was seen
      * @param reason what is missing
+     * @param end why it no longer waits, if there is no event for that
      */
-    record Waiting(Instant since, String reason) {}
+    record Waiting(Instant since, String reason, Optional<WaitEnd> end) {}
 
     /**
      * What became of the file's report.
@@ -142,7 +146,7 @@ record FileState(
             return this;
         }
         if (data instanceof EventData.FileArrived seen && seen.state() == EventData.ArrivalState.WAITING) {
-            return waiting(new Waiting(event.time(), seen.waitingFor().orElse("")));
+            return waiting(new Waiting(event.time(), seen.waitingFor().orElse(""), Optional.empty()));
         }
         Map<EventType, Instant> known = new EnumMap<>(EventType.class);
         known.putAll(times);
@@ -247,6 +251,16 @@ record FileState(
         return over() || passed(FileStage.ARRIVED) ? Optional.empty() : waiting.map(Waiting::reason);
     }
 
+    /** Why it no longer waits, if waiting is all that happened to it. */
+    Optional<WaitEnd> waitEnd() {
+        return waitsFor().flatMap(any -> waiting).flatMap(Waiting::end);
+    }
+
+    /** The state when it has stopped waiting, or waits again. */
+    FileState withWaitEnd(Optional<WaitEnd> end) {
+        return with(waiting.map(known -> new Waiting(known.since(), known.reason(), end)), wentOnAs);
+    }
+
     /** Whether nothing happened to this generation but that it was expected, and the file got another. */
     boolean wentOn() {
         return wentOnAs.isPresent() && sealed.isEmpty() && failed.isEmpty() && !passed(FileStage.ARRIVED);
@@ -315,6 +329,9 @@ record FileState(
         }
         if (wentOn()) {
             return WENT_ON;
+        }
+        if (waitEnd().isPresent()) {
+            return WAIT_ENDED;
         }
         return waitsFor().isPresent() ? WAITING : current().name();
     }

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 
 /** What the bot knows of files, one row a generation. */
 public final class FileStates {
+    private static final int MAX_WATCHED_AFTER_END = 100;
     private static final String DIGEST = " where file_key in (select file_key from first_seen where digest_key = ?)";
 
     /**
@@ -51,6 +52,25 @@ public final class FileStates {
         return transaction.query("select body from landed_file where file_id = ?", FileStates::read, fileId);
     }
 
+    /** The files that wait, and the newest of those that did: a file that is moved back has no new event. */
+    List<FileState> waitingOrJustEnded(Transaction transaction) {
+        return transaction.query(
+                "select body from landed_file where stage = 'WAITING' union all"
+                        + " (select body from landed_file where stage = 'WAIT_ENDED' order by seq desc limit ?)",
+                FileStates::read,
+                MAX_WATCHED_AFTER_END);
+    }
+
+    /** Names with this beginning of the files of a dataset that arrived since a moment. */
+    List<String> arrivedNames(Transaction transaction, String dataset, String beginning, Instant since) {
+        return transaction.query(
+                "select name from landed_file where dataset = ? and arrived_at >= ? and starts_with(name, ?)",
+                row -> row.getString(1),
+                dataset,
+                since,
+                beginning);
+    }
+
     /** Keeps what is known. */
     void keep(Transaction transaction, FileState state) {
         RowCounts rows = state.rows().orElse(RowCounts.NONE);
@@ -68,6 +88,8 @@ public final class FileStates {
                 state.file().key());
         if (known == 0) {
             insert(transaction, state.file(), state, rows, body);
+        }
+        if (known == 0 || state.waiting().isPresent()) {
             markNewest(transaction, state.file().fileId());
         }
         list(transaction, state.file());
@@ -89,9 +111,10 @@ public final class FileStates {
     }
 
     private static String of(List<String> datasets) {
+        String listed = " where stage <> 'WAIT_ENDED'";
         return datasets.isEmpty()
-                ? ""
-                : " where dataset in (" + String.join(", ", Collections.nCopies(datasets.size(), "?")) + ")";
+                ? listed
+                : listed + " and dataset in (" + String.join(", ", Collections.nCopies(datasets.size(), "?")) + ")";
     }
 
     /**
@@ -299,9 +322,10 @@ public final class FileStates {
 
     private void markNewest(Transaction transaction, String fileId) {
         int newest = generations(transaction, fileId).stream()
+                .filter(state -> state.waitEnd().isEmpty())
                 .mapToInt(state -> state.file().generation())
                 .max()
-                .orElse(1);
+                .orElse(0);
         transaction.update(
                 "update landed_file set newest = (file_key = ?) where file_id = ?", fileId + "-g" + newest, fileId);
     }

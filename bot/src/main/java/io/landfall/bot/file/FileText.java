@@ -7,6 +7,7 @@ import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,13 +22,18 @@ final class FileText {
      * The message as it should look now.
      *
      * @param dataset what people call the file's dataset
+     * @param eraseAfter how long the copies of a withdrawn file stay
      */
-    static Content.Text of(FileState state, String dataset, Texts texts) {
+    static Content.Text of(FileState state, String dataset, Duration eraseAfter, Texts texts) {
         HtmlText text = new HtmlText(texts);
         writeTitle(text, state, dataset, texts);
         if (state.withdrawn().isPresent()) {
             text.line().sentence(state.withdrawn().get().reason()).line();
-            return Content.Text.of(text.say("file.gone").markup());
+            return Content.Text.of(text.text(erasure(eraseAfter, texts)).markup());
+        }
+        if (state.waitEnd().isPresent()) {
+            return Content.Text.of(
+                    text.line().say(state.waitEnd().get().textKey()).markup());
         }
         if (state.wentOn()) {
             text.line().say("file.went-on", state.wentOnAs().orElse(0)).line();
@@ -65,6 +71,12 @@ final class FileText {
         return new Content.Text(text.markup(), buttons(state, texts), false);
     }
 
+    /** What becomes of a withdrawn file, and when. */
+    static String erasure(Duration after, Texts texts) {
+        boolean isDays = after.toDays() > 0 && after.equals(Duration.ofDays(after.toDays()));
+        return texts.get("file.gone", isDays ? texts.get("duration.days", after.toDays()) : texts.duration(after));
+    }
+
     /** The mark of a file in lists. */
     static String mark(FileState state) {
         if (state.withdrawn().isPresent()) {
@@ -76,7 +88,7 @@ final class FileText {
         if (state.corrected().isPresent()) {
             return "✏️";
         }
-        if (state.wentOn()) {
+        if (state.wentOn() || state.waitEnd().isPresent()) {
             return "➡️";
         }
         if (state.isDuplicate()) {

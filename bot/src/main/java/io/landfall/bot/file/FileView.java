@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param file the generation
  * @param state a word for what became of it: {@code waiting}, {@code proposed}, {@code working}, {@code stored}, {@code
- *     partly}, {@code empty}, {@code failed}, {@code duplicate}, {@code corrected} or {@code withdrawn}
+ *     partly}, {@code empty}, {@code failed}, {@code duplicate}, {@code corrected}, {@code ended} or {@code withdrawn}
  * @param since when its newest stage was reached, if it was
  * @param dataset what people call its dataset
  * @param bytes its length; 0 if unknown
@@ -114,6 +114,9 @@ public record FileView(
         if (state.failed().isPresent()) {
             return state.isDuplicate() ? "duplicate" : "failed";
         }
+        if (state.waitEnd().isPresent()) {
+            return "ended";
+        }
         Optional<String> waits = state.waitsFor();
         if (waits.isPresent()) {
             return EventData.FileArrived.isForProposal(waits.get()) ? "proposed" : "waiting";
@@ -126,7 +129,7 @@ public record FileView(
                 .map(EventData.FileWithdrawn::reason)
                 .or(() -> state.failed().map(EventData.FileFailed::message))
                 .or(() -> state.corrected().map(corrected -> String.join("; ", corrected.notes())))
-                .or(state::waitsFor)
+                .or(() -> state.waitsFor().filter(any -> state.waitEnd().isEmpty()))
                 .orElse("");
     }
 }

@@ -1,12 +1,12 @@
 package io.landfall.bot.report;
 
-import io.javalin.http.ContentType;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.telegram.UndeliverableException;
+import io.landfall.bot.web.Download;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
@@ -54,7 +54,7 @@ public final class ReportPages implements WebFeature {
         Pages.show(context, "reports", Map.of("reports", newest, "datasets", datasets.all()));
     }
 
-    private void request(Context context) throws InterruptedException {
+    private void request(Context context) throws IOException, InterruptedException {
         Map<String, String> arguments = new TreeMap<>();
         for (String name : List.of("dataset", "from", "to", "files")) {
             Optional.ofNullable(context.formParam(name))
@@ -83,13 +83,12 @@ public final class ReportPages implements WebFeature {
         } catch (IOException | UndeliverableException e) {
             throw new NotFoundResponse(); // removed meanwhile, or none of ours
         }
-        ContentType type = ContentType.contentTypeByExtension(kind);
         String name = ReportDeliveries.name(report, document);
         String shown = kind.equals("pdf") ? "inline" : "attachment";
-        context.contentType(type == null ? ContentType.APPLICATION_OCTET_STREAM : type)
-                .header(
-                        "Content-Disposition",
+        new Download(
+                        context,
+                        kind,
                         shown + "; filename=\"" + file.getFileName() + "\"; filename*=UTF-8''" + encoded(name))
-                .result(Files.newInputStream(file));
+                .send(out -> Files.copy(file, out));
     }
 }

@@ -1,8 +1,10 @@
 package io.landfall.bot.rows;
 
 import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
+import io.landfall.bot.web.Download;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
@@ -56,9 +58,11 @@ public final class RejectPages implements WebFeature {
                 rejects.rows().stream()
                         .map(row -> new RejectedRows.Row(
                                 row.row(),
+                                row.line(),
                                 row.reason(),
                                 row.faulty().stream().map(order::indexOf).toList(),
-                                order.stream().map(row.texts()::get).toList()))
+                                order.stream().map(row.texts()::get).toList(),
+                                row.coded()))
                         .toList(),
                 rejects.all());
     }
@@ -76,39 +80,41 @@ public final class RejectPages implements WebFeature {
     private void download(Context context) throws IOException, InterruptedException {
         Map<String, String> arguments = new TreeMap<>(file(context));
         arguments.put("workbook", "true");
-        Optional<CommandResult> result = commands.send(context, "rejects", arguments);
+        Optional<CommandResult> result = commands.readForDownload(context, "rejects", arguments);
         Optional<byte[]> workbook =
                 result.filter(of -> of.outcome() == Outcome.DONE).isPresent()
                         ? hdfs.read(Layout.rejectsWorkbook(context.pathParam("dataset"), context.pathParam("fileId")))
                         : Optional.empty();
         if (workbook.isEmpty()) {
-            context.redirect(context.path().replace("/workbook", "")); // it says why there is none
+            context.status(result.isEmpty() ? HttpStatus.GATEWAY_TIMEOUT : HttpStatus.CONFLICT);
+            render(
+                    context,
+                    Optional.empty(),
+                    (Pages.texts(context).get("rejects.no-workbook") + " " + message(context, result)).strip());
             return;
         }
-        context.contentType("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")
-                .header(
-                        "Content-Disposition",
-                        "attachment; filename=\"" + context.pathParam("dataset") + ".rejects.xlsx\"")
-                .result(workbook.get());
+        Download.attachment(context, context.pathParam("dataset") + ".rejects", "xlsx")
+                .send(out -> out.write(workbook.get()));
     }
 
     private void show(Context context) throws IOException, InterruptedException {
         Map<String, String> arguments = file(context);
         String dataset = context.pathParam("dataset");
         String fileId = context.pathParam("fileId");
-        Optional<CommandResult> result = commands.send(context, "rejects", arguments);
+        Optional<CommandResult> result = commands.read(context, "rejects", arguments);
         Optional<RejectedRows> rows =
                 result.filter(of -> of.outcome() == Outcome.DONE).isPresent()
                         ? hdfs.read(Layout.rejects(dataset, fileId))
                                 .map(json -> faultyFirst(Json.read(json, RejectedRows.class)))
                         : Optional.empty();
-        Pages.show(
-                context,
-                "rejects",
-                Map.of(
-                        "rejects",
-                        rows,
-                        "message",
-                        result.map(CommandResult::message).orElse("")));
+        render(context, rows, message(context, result));
+    }
+
+    private static String message(Context context, Optional<CommandResult> result) {
+        return result.map(CommandResult::coded).map(Pages.texts(context)::said).orElse("");
+    }
+
+    private static void render(Context context, Optional<RejectedRows> rows, String message) {
+        Pages.show(context, "rejects", Map.of("rejects", rows, "message", message));
     }
 }

@@ -47,8 +47,9 @@ public final class SamplePages implements WebFeature {
         Optional<TableSample> sample = read(file);
         String message = "";
         if (sample.isEmpty()) {
-            message = commands.send(context, "sample", Map.of("dataset", file.dataset(), "fileId", file.fileId()))
-                    .map(CommandResult::message)
+            message = commands.read(context, "sample", Map.of("dataset", file.dataset(), "fileId", file.fileId()))
+                    .map(CommandResult::coded)
+                    .map(Pages.texts(context)::said)
                     .orElse("");
             sample = read(file);
         }

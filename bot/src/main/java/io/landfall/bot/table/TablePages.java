@@ -1,14 +1,19 @@
 package io.landfall.bot.table;
 
 import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
+import io.landfall.bot.web.ClientConnection;
+import io.landfall.bot.web.Download;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebFeature;
+import io.landfall.bot.worker.BackgroundWorker;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.publish.table.RowsText;
 import io.landfall.publish.table.RowsWorkbook;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.net.URLEncoder;
@@ -22,6 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Lists the tables with the rows that count, and answers questions in SQL. Answers can be saved. */
 public final class TablePages implements WebFeature {
@@ -32,6 +39,10 @@ public final class TablePages implements WebFeature {
             FROM (SELECT 1 AS place, name FROM tables UNION ALL VALUES (2, 'files'), (3, 'rejects'), (4, 'parameters')) AS t
             ORDER BY place, name""";
 
+    /** A class of SQLSTATE. */
+    private static final String CONNECTION_FAILURE = "08";
+
+    private static final Logger LOG = LoggerFactory.getLogger(TablePages.class);
     private static final int MOST_ROWS = 200;
     private static final int FETCHED = 1_000;
     private static final int LONGEST_CELL = 500;
@@ -80,10 +91,15 @@ public final class TablePages implements WebFeature {
     }
 
     private void show(Context context) {
+        show(context, "");
+    }
+
+    /** Shows the answer, or why the question has just failed. */
+    private void show(Context context, String failure) {
         String question = question(context);
         List<Table> tables = new ArrayList<>();
         Optional<Answer> answer = Optional.empty();
-        String message = database.isThere() ? "" : Pages.texts(context).get("tables.none");
+        String message = database.isThere() ? failure : Pages.texts(context).get("tables.none");
         if (database.isThere()) {
             try (Connection connection = database.connect(FOR_A_PAGE);
                     Statement statement = connection.createStatement()) {
@@ -94,8 +110,11 @@ public final class TablePages implements WebFeature {
                 }
                 statement.setMaxRows(MOST_ROWS + 1);
                 statement.execute(RowsText.FOR_PEOPLE);
-                if (!question.isEmpty() && statement.execute(question)) {
-                    answer = Optional.of(answer(statement));
+                BackgroundWorker watch = QueryWatch.start(connection, new ClientConnection(context));
+                try (watch) {
+                    if (failure.isEmpty() && !question.isEmpty() && statement.execute(question)) {
+                        answer = Optional.of(answer(statement));
+                    }
                 }
             } catch (SQLException e) {
                 message = UntrustedText.message(String.valueOf(e.getMessage()));
@@ -110,10 +129,7 @@ public final class TablePages implements WebFeature {
     private static Answer answer(Statement statement) throws SQLException {
         try (ResultSet rows = statement.getResultSet()) {
             List<String> names = RowsText.names(rows);
-            List<Boolean> numbers = new ArrayList<>();
-            for (int i = 1; i <= names.size(); i++) {
-                numbers.add(rows.getMetaData().getColumnTypeName(i).matches("int\\d|float\\d|numeric"));
-            }
+            List<Boolean> numbers = RowsText.numbers(rows);
             List<List<String>> all = new ArrayList<>();
             while (rows.next()) {
                 List<String> row = new ArrayList<>();
@@ -133,25 +149,36 @@ public final class TablePages implements WebFeature {
         if (!kind.matches("xlsx|csv")) {
             throw new NotFoundResponse();
         }
+        Download download = Download.attachment(context, "rows", kind);
         try (Connection connection = database.connect(FOR_A_FILE);
                 Statement statement = connection.createStatement()) {
             statement.setFetchSize(FETCHED);
-            try (ResultSet rows = statement.executeQuery(question(context))) {
-                context.header("Content-Disposition", "attachment; filename=\"rows." + kind + "\"");
-                if (kind.equals("xlsx")) {
-                    context.contentType("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet");
-                    try (RowsWorkbook workbook = new RowsWorkbook(context.outputStream())) {
-                        workbook.sheet("Rows", List.of(), rows);
-                    }
-                } else {
-                    context.contentType("text/csv; charset=utf-8");
-                    try (Writer out = new OutputStreamWriter(context.outputStream(), StandardCharsets.UTF_8)) {
-                        RowsText.spreadsheetCsv(rows, out);
-                    }
-                }
+            BackgroundWorker watch = QueryWatch.start(connection, new ClientConnection(context));
+            try (watch;
+                    ResultSet rows = statement.executeQuery(question(context))) {
+                download.send(out -> write(rows, kind, out));
             }
         } catch (SQLException e) {
-            context.redirect(address(question(context))); // the page says what is wrong
+            String reason = UntrustedText.message(String.valueOf(e.getMessage()));
+            if (download.isStarted()) {
+                LOG.warn("a download of rows was aborted: {}", reason);
+            } else {
+                boolean isAway = String.valueOf(e.getSQLState()).startsWith(CONNECTION_FAILURE);
+                context.status(isAway ? HttpStatus.SERVICE_UNAVAILABLE : HttpStatus.BAD_REQUEST);
+                show(context, Pages.texts(context).get("tables.not-saved", reason));
+            }
+        }
+    }
+
+    private static void write(ResultSet rows, String kind, OutputStream out) throws IOException, SQLException {
+        if (kind.equals("xlsx")) {
+            RowsWorkbook workbook = new RowsWorkbook(out);
+            workbook.sheet("Rows", List.of(), rows);
+            workbook.close(); // not after a failure: it would make a valid workbook of some rows
+        } else {
+            try (Writer text = new OutputStreamWriter(out, StandardCharsets.UTF_8)) {
+                RowsText.spreadsheetCsv(rows, text);
+            }
         }
     }
 }

@@ -3,11 +3,15 @@ package io.landfall.bot.upload;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Puts files into the inbox, whole or not at all. */
 public final class InboxFolder {
@@ -30,6 +34,34 @@ public final class InboxFolder {
         this.sentinel = sentinel;
     }
 
+    /** Whether the inbox is there, so that a missing file means something. */
+    public boolean isMounted() {
+        return Files.exists(inbox.resolve(sentinel));
+    }
+
+    /** Whether there is certainly no file at a path below the inbox. U+FFFD stands for bytes of a name that are no UTF-8. */
+    public boolean lacks(String path) {
+        try {
+            return path.indexOf('\uFFFD') < 0 && Files.notExists(inbox.resolve(path), LinkOption.NOFOLLOW_LINKS);
+        } catch (InvalidPathException e) {
+            return false; // the locale of this process can't write the name
+        }
+    }
+
+    /** Whether the inbox and each of its folders lack a path. */
+    public boolean lacksInEveryFolder(String path) {
+        if (!isMounted() || !lacks(path)) {
+            return false;
+        }
+        try (Stream<Path> entries = Files.list(inbox)) {
+            return entries.filter(Files::isDirectory)
+                    .filter(Files::isReadable)
+                    .allMatch(folder -> lacks(folder.getFileName() + "/" + path));
+        } catch (IOException e) {
+            throw new UncheckedIOException("can't list the inbox " + inbox, e);
+        }
+    }
+
     /** Key of the text that says what is wrong with a name or the name of a dataset; empty if nothing is. */
     static String problem(String dataset, String name) {
         if (!dataset.isEmpty() && !DATASET.matcher(dataset).matches()) {
@@ -50,7 +82,7 @@ public final class InboxFolder {
         if (!problem.isEmpty()) {
             throw new IllegalArgumentException(problem);
         }
-        if (!sentinel.isEmpty() && !Files.exists(inbox.resolve(sentinel))) {
+        if (!sentinel.isEmpty() && !isMounted()) {
             throw new IOException("the inbox is not mounted: " + inbox.resolve(sentinel) + " is missing");
         }
         Path folder = Files.createDirectories(inbox.resolve(dataset));

@@ -2,6 +2,8 @@ package io.landfall.bot.web;
 
 import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
+import io.javalin.http.HttpStatus;
+import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.event.EventReaction;
@@ -15,26 +17,32 @@ import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Sends the commands of the pages, and waits a little for what comes of them. */
-public final class WebCommands implements EventReaction {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+/**
+ * Sends the commands of the pages. A request waits a little for the result. A result that comes later is kept, and the page
+ * asks for it again: browsers have too few connections to hold one for each command while the job is away.
+ */
+public final class WebCommands implements EventReaction, WebFeature {
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
     private final Database database;
     private final OutgoingEvents events;
     private final CommandRecords records;
     private final Clock clock;
-    private final Map<String, CompletableFuture<CommandResult>> waiting = new ConcurrentHashMap<>();
+    private final AwaitedResults results;
 
     /** Sends commands with other events. */
     public WebCommands(Database database, OutgoingEvents events, CommandRecords records, Clock clock) {
@@ -42,33 +50,71 @@ public final class WebCommands implements EventReaction {
         this.events = events;
         this.records = records;
         this.clock = clock;
+        this.results = new AwaitedResults(clock);
     }
 
-    /** Sends a command if the person may give it; empty if no answer came in time, although it may still be carried out. */
-    public Optional<CommandResult> send(Context context, String verb, Map<String, String> arguments)
-            throws InterruptedException {
-        String id = "web-" + UUID.randomUUID();
+    @Override
+    public void addTo(JavalinDefaultRoutingApi routes) {
+        routes.get("/commands/{id}", this::lateResult);
+    }
+
+    /** The result of a command that only reads; empty if there is none yet. The next request waits for the same command. */
+    public Optional<CommandResult> read(Context context, String verb, Map<String, String> arguments)
+            throws IOException, InterruptedException {
+        return read(context, command(context, verb, arguments), REQUEST_TIMEOUT);
+    }
+
+    private Optional<CommandResult> read(Context context, Command command, Duration timeout)
+            throws IOException, InterruptedException {
+        Instant deadline = clock.instant().plus(timeout);
+        CompletableFuture<CommandResult> shared = results.shared(command);
+        if (!results.isUnderway(shared)) {
+            send(command, shared);
+        }
+        Optional<CommandResult> result = await(context, shared, deadline);
+        if (result.isPresent()) {
+            results.forget(shared);
+        }
+        return result;
+    }
+
+    /** The same for a download, which can't ask again and so waits much longer. */
+    public Optional<CommandResult> readForDownload(Context context, String verb, Map<String, String> arguments)
+            throws IOException, InterruptedException {
+        return read(context, command(context, verb, arguments), DOWNLOAD_TIMEOUT);
+    }
+
+    private Command command(Context context, String verb, Map<String, String> arguments) {
         Person person = permit(context, Role.needed(verb), verb + " " + arguments);
-        CompletableFuture<CommandResult> answer = new CompletableFuture<>();
-        waiting.put(id, answer);
-        try {
-            Command command = new Command(verb, arguments, person.id() == 0 ? "web" : "web:" + person.id());
-            database.change(transaction -> events.publish(
-                    transaction,
-                    new StageEvent(
-                            id,
-                            arguments.getOrDefault("dataset", verb),
-                            StageEvent.BOT,
-                            clock.instant(),
-                            EventType.COMMAND.sequence(),
-                            command)));
-            return Optional.of(answer.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (TimeoutException e) {
-            return Optional.empty();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("an answer is never completed with an exception", e);
-        } finally {
-            waiting.remove(id);
+        return new Command(verb, arguments, person.id() == 0 ? "web" : "web:" + person.id());
+    }
+
+    /** Returns the command's id. */
+    private String send(Command command, CompletableFuture<CommandResult> result) {
+        String id = "web-" + UUID.randomUUID();
+        String key = command.arguments().getOrDefault("dataset", command.verb());
+        StageEvent event =
+                new StageEvent(id, key, StageEvent.BOT, clock.instant(), EventType.COMMAND.sequence(), command);
+        database.change(transaction -> {
+            events.publish(transaction, event);
+            results.add(id, command, result);
+        });
+        return id;
+    }
+
+    private Optional<CommandResult> await(Context context, CompletableFuture<CommandResult> result, Instant deadline)
+            throws IOException, InterruptedException {
+        ClientConnection client = new ClientConnection(context);
+        while (true) {
+            try {
+                return Optional.of(result.get(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
+            } catch (TimeoutException e) {
+                if (clock.instant().isAfter(deadline) || client.isClosed()) {
+                    return Optional.empty();
+                }
+            } catch (ExecutionException e) {
+                throw new IllegalStateException("a result is never completed with an exception", e);
+            }
         }
     }
 
@@ -83,18 +129,38 @@ public final class WebCommands implements EventReaction {
     }
 
     /** Sends a command, and answers the request with its outcome, which the page shows. */
-    public void answer(Context context, String verb, Map<String, String> arguments) throws InterruptedException {
-        Optional<CommandResult> result = send(context, verb, arguments);
+    public void answer(Context context, String verb, Map<String, String> arguments)
+            throws IOException, InterruptedException {
+        Instant deadline = clock.instant().plus(REQUEST_TIMEOUT);
+        CompletableFuture<CommandResult> result = new CompletableFuture<>();
+        String id = send(command(context, verb, arguments), result);
+        reply(context, id, await(context, result, deadline));
+    }
+
+    private void lateResult(Context context) {
+        String id = context.pathParam("id");
+        context.header("Cache-Control", "no-store");
+        results.find(id)
+                .ifPresentOrElse(
+                        result -> reply(context, id, Optional.ofNullable(result.getNow(null))),
+                        () -> context.status(HttpStatus.GONE)
+                                .result(Pages.texts(context).get("answer-lost")));
+    }
+
+    private static void reply(Context context, String id, Optional<CommandResult> result) {
         Texts texts = Pages.texts(context);
-        context.status(result.filter(of -> of.outcome() != Outcome.DONE).isPresent() ? 409 : 200)
-                .result(result.map(CommandResult::message).map(texts::said).orElseGet(() -> texts.get("no-answer")));
+        if (result.isEmpty()) {
+            context.header("Location", "/commands/" + id).result(texts.get("no-answer"));
+        } else {
+            context.status(result.get().outcome() == Outcome.DONE ? HttpStatus.OK : HttpStatus.CONFLICT)
+                    .result(texts.said(result.get().coded()));
+        }
     }
 
     @Override
     public void react(Transaction transaction, StageEvent event) {
         if (event.data() instanceof CommandResult result) {
-            Optional.ofNullable(waiting.get(result.commandId()))
-                    .ifPresent(answer -> transaction.afterCommit(() -> answer.complete(result)));
+            transaction.afterCommit(() -> results.complete(result));
         }
     }
 }

@@ -35,17 +35,20 @@ function renew(shown, fresh) {
 
 /** Shows in an element what an address answers. */
 async function load(element, address) {
-  const answer = await fetch(address);
-  if (answer.ok) {
+  const answer = await fetch(address).catch(() => undefined);
+  if (answer?.ok) {
     const page = new DOMParser().parseFromString(await answer.text(), "text/html");
     showTimes(page);
     renew(element, page.getElementById("content"));
   }
 }
 
+/** The address of a failed download must not be loaded again: that would run its query. */
+const isFailure = /^\/tables\/.|\/workbook$/.test(location.pathname);
+
 /** Loads what the page shows again, unless somebody is writing in it. */
 async function refresh() {
-  if (document.querySelector("#rejects, #content input:focus")) {
+  if (document.querySelector("#rejects, #content :is(input, textarea):focus") || isFailure) {
     return;
   }
   await load(document.getElementById("content"), location.href);
@@ -53,9 +56,13 @@ async function refresh() {
 }
 
 /** Parts of a page that take longer are loaded behind it. */
+const loading = new Set();
 async function loadParts() {
   for (const part of document.querySelectorAll("[data-load]")) {
-    await load(part, part.dataset.load);
+    if (!loading.has(part)) {
+      loading.add(part);
+      await load(part, part.dataset.load).finally(() => loading.delete(part));
+    }
   }
 }
 
@@ -68,12 +75,29 @@ async function look() {
       const [now, last] = (await answer.text()).split(" ");
       const changed = seen === undefined ? now - last < performance.now() : last !== seen;
       seen = last;
-      if (changed) {
+      if (changed || document.querySelector("[data-pending]")) {
         await refresh();
       }
     }
   }
   setTimeout(look, 1000);
+}
+
+/** Like fetch, but a failure of the network is an answer that can be shown. */
+function request(address, options) {
+  return fetch(address, options).catch((error) => new Response(error.message, { status: 503 }));
+}
+
+/** Sends a command and shows its result, however late that is. Returns whether it was done. */
+async function command(address, body) {
+  let answer = await request(address, { method: "POST", body });
+  while (answer.headers.has("Location")) {
+    tell(await answer.text());
+    await new Promise((resume) => setTimeout(resume, 1000));
+    answer = await request(answer.headers.get("Location"));
+  }
+  tell(await answer.text(), !answer.ok);
+  return answer.ok;
 }
 
 /** Buttons that send a command, and show what came of it. */
@@ -94,10 +118,9 @@ document.addEventListener("click", async (event) => {
     return;
   }
   button.disabled = true;
-  const answer = await fetch(button.dataset.post, { method: "POST", body });
+  const isDone = await command(button.dataset.post, body);
   button.disabled = false;
-  tell(await answer.text(), !answer.ok);
-  if (answer.ok && button.dataset.then) {
+  if (isDone && button.dataset.then) {
     location.assign(button.dataset.then);
   }
   refresh();
@@ -114,9 +137,8 @@ document.addEventListener("submit", async (event) => {
   const body = new URLSearchParams(new FormData(form));
   const controls = [...form.elements];
   controls.forEach((control) => { control.disabled = true; });
-  const answer = await fetch(address, { method: "POST", body });
+  await command(address, body);
   controls.forEach((control) => { control.disabled = false; });
-  tell(await answer.text(), !answer.ok);
   refresh();
 });
 
@@ -132,7 +154,7 @@ async function upload(files) {
   for (const file of files) {
     const path = `/inbox/${dataset ? `${encodeURIComponent(dataset)}/` : ""}${encodeURIComponent(file.name)}`;
     tell(`${file.name} …`);
-    const answer = await fetch(path, { method: "PUT", body: file }).catch((error) => ({ text: () => error.message }));
+    const answer = await request(path, { method: "PUT", body: file });
     if (!answer.ok) {
       tell(`${drop.dataset.failed} ${file.name}: ${await answer.text()}`, true);
       return;
@@ -159,6 +181,17 @@ for (const kind of ["dragover", "dragleave", "drop"]) {
   });
 }
 
+/** The text of a cell for the table of corrections: exactly what it was, unless somebody changed it. */
+function cellText(cell) {
+  const before = JSON.parse(cell.dataset.text);
+  const field = cell.querySelector(".changed");
+  if (!field) {
+    return before;
+  }
+  const text = field.value.replaceAll("\n", before.match(/\r\n?|\n/)?.[0] ?? "\n");
+  return cell.dataset.signed === "true" && text.startsWith("'") ? `'${text}` : text; // see FormulaEscape.unescape
+}
+
 /** A table of corrected rows, as ./landfall rejects writes it. */
 function corrections(table, rows) {
   const quoted = (text) => `"${text.replaceAll('"', '""')}"`;
@@ -167,9 +200,10 @@ function corrections(table, rows) {
     table.dataset.file,
     table.dataset.generation,
     row.dataset.row,
-    ...[...row.querySelectorAll("input")].map((input) => input.value),
+    ...[...row.querySelectorAll("[data-text]")].map(cellText),
   ]);
-  return [["_file", "_generation", "_row", ...columns], ...lines].map((line) => line.map(quoted).join(",")).join("\r\n");
+  const text = [["_file", "_generation", "_row", ...columns], ...lines].map((line) => line.map(quoted).join(",")).join("\r\n");
+  return `\uFEFF${text}`; // otherwise the charset is guessed
 }
 
 document.addEventListener("input", (event) => {
@@ -189,7 +223,7 @@ document.addEventListener("click", async (event) => {
   const { dataset } = table.dataset;
   event.target.disabled = true;
   const name = `${dataset}.rejects ${new Date().toISOString().replaceAll(":", "-")}.csv`;
-  const answer = await fetch(`/inbox/${dataset}/${encodeURIComponent(name)}`, { method: "PUT", body: corrections(table, rows) });
+  const answer = await request(`/inbox/${dataset}/${encodeURIComponent(name)}`, { method: "PUT", body: corrections(table, rows) });
   if (!answer.ok) {
     event.target.disabled = false;
     tell(await answer.text(), true);

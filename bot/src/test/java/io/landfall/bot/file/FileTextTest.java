@@ -11,6 +11,7 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -174,12 +175,14 @@ class FileTextTest {
                 .reduce(FileState.of(FILE), FileState::apply, (one, other) -> other)
                 .beside(withdrawn);
 
-        assertThat(FileText.of(state, "climate-daily", Texts.in("en")).html()).isEqualTo("""
+        assertThat(FileText.of(state, "climate-daily", Duration.ofHours(168), Texts.in("en"))
+                        .html())
+                .isEqualTo("""
                         🚫 <code>weather.csv</code>
                         <i>climate-daily</i> · 47.8 KB · 2.4 s
 
                         withdrawn by telegram:4711: it holds names
-                        None of its rows count, and what was kept of it is removed.""");
+                        None of its rows count. What was kept of it is removed 7 days after the withdrawal; until then, reprocess brings it back.""");
         assertThat(DetailsText.of(state, Texts.in("en"))).doesNotContain("precipitation");
         assertThat(state.apply(TestEvents.validated(FILE))).isEqualTo(state);
     }
@@ -202,7 +205,8 @@ class FileTextTest {
         FileState waiting = FileState.of(fresh)
                 .apply(TestEvents.waiting(fresh, 1, EventData.FileArrived.PROPOSED + "rivers' takes it"));
 
-        assertThat(FileText.of(waiting, "climate-daily", Texts.in("en")).buttons())
+        assertThat(FileText.of(waiting, "climate-daily", Duration.ofHours(168), Texts.in("en"))
+                        .buttons())
                 .containsExactly(List.of(new Button("Accept the contract", "accept:rivers")));
     }
 
@@ -325,6 +329,6 @@ class FileTextTest {
         for (StageEvent event : events) {
             state = state.apply(event);
         }
-        return FileText.of(state, "climate-daily", Texts.in("en"));
+        return FileText.of(state, "climate-daily", Duration.ofHours(168), Texts.in("en"));
     }
 }

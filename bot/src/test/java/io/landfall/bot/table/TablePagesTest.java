@@ -1,16 +1,18 @@
 package io.landfall.bot.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.landfall.bot.Eventually;
+import io.landfall.bot.TestDatabase;
+import io.landfall.bot.database.Database;
 import io.landfall.bot.person.Person;
 import io.landfall.bot.person.Role;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.bot.web.WebServer;
-import io.landfall.publish.server.PostgresServer;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -20,48 +22,42 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.Statement;
 import java.util.List;
+import java.util.UUID;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Questions on the web page, of a real PostgreSQL. */
 class TablePagesTest {
     private static final WebFeature VISITOR =
             routes -> routes.before(context -> context.attribute("person", new Person(0, "", Role.VIEWER, List.of())));
 
-    private static PostgresServer postgres;
+    private static Database owner;
     private static WebServer server;
 
     @BeforeAll
     static void starts(@TempDir Path folder) throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
-        postgres = PostgresServer.start(folder, port);
-        String reader = postgres.password(PostgresServer.READER);
-        try (Connection owner = DriverManager.getConnection(
-                        postgres.url(), PostgresServer.OWNER, postgres.password(PostgresServer.OWNER));
-                Statement statement = owner.createStatement()) {
-            statement.execute("CREATE ROLE reader LOGIN PASSWORD '" + reader + "' IN ROLE pg_read_all_data;"
-                    + "CREATE SCHEMA landfall; CREATE TABLE landfall.tables AS SELECT 'wells' AS name;"
-                    + "CREATE TABLE landfall.wells AS SELECT i AS n, '<b>' || i AS text FROM generate_series(1, 300) AS i;"
-                    + "CREATE TABLE landfall.files (name text)");
-        }
-        server = new WebServer(
-                List.of(VISITOR, new TablePages(new RowsDatabase(postgres.url(), reader))), "127.0.0.1", 0);
+        String reader = UUID.randomUUID().toString();
+        owner = TestDatabase.open(folder);
+        owner.change(transaction ->
+                transaction.update("CREATE ROLE reader LOGIN PASSWORD '" + reader + "' IN ROLE pg_read_all_data;"
+                        + "CREATE SCHEMA landfall; CREATE TABLE landfall.tables AS SELECT 'wells' AS name;"
+                        + "CREATE TABLE landfall.wells AS SELECT i AS n, '<b>' || i AS text FROM generate_series(1, 300) AS i;"
+                        + "CREATE TABLE landfall.files (name text)"));
+        String url = TestDatabase.url(folder).replaceFirst("\\?user=.*", "");
+        server = new WebServer(List.of(VISITOR, new TablePages(new RowsDatabase(url, reader))), "127.0.0.1", 0);
     }
 
     @AfterAll
     static void ends() {
         server.close();
-        postgres.close();
+        owner.close();
     }
 
     private static HttpResponse<byte[]> get(String path, String question) throws IOException, InterruptedException {
@@ -105,6 +101,61 @@ class TablePagesTest {
         assertThat(sheet).contains("<v>300</v>");
         assertThat(page("/tables/xlsx", "SELECT x")).contains("column \"x\" does not exist");
         assertThat(get("/tables/exe", "SELECT 1").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void savesNoFormula() throws Exception {
+        assertThat(page("/tables/csv", "SELECT '=A1' AS text, -1 AS n")).isEqualTo("text,n\n'=A1,-1\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/tables/csv", "/tables/xlsx"})
+    void showsWhyADownloadFailedAfterManyRows(String path) throws Exception {
+        HttpResponse<byte[]> answer = get(path, "SELECT i, 7 / (20000 - i) FROM generate_series(1, 30000) i");
+
+        assertThat(answer.statusCode()).isEqualTo(400);
+        assertThat(answer.headers().firstValue("Content-Disposition")).isEmpty();
+        assertThat(answer.body()).asString(StandardCharsets.UTF_8).contains("Nothing was saved", "division by zero");
+    }
+
+    @Test
+    void sendsALongDownloadWholeOrAbortsIt() throws Exception {
+        String rows = "SELECT repeat('x', 997) AS a, 0 / (6500 - i) AS b FROM generate_series(1, %d) i";
+
+        assertThat(get("/tables/csv", rows.formatted(6000)).body()).hasSize(4 + 6000 * 1000);
+        assertThatIOException().isThrownBy(() -> get("/tables/csv", rows.formatted(7000)));
+        try (Socket client = ask("/tables/csv", rows.formatted(7000))) {
+            String answer = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(answer.substring(0, 500)).contains("Transfer-Encoding: chunked");
+            assertThat(answer.substring(answer.length() - 20)).doesNotEndWith("\r\n0\r\n\r\n");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /tables      | SET statement_timeout = 0; SELECT pg_sleep(300)
+            /tables/csv  | SELECT pg_sleep(300)
+            /tables/xlsx | SELECT pg_sleep(i / 2500 * 300) FROM generate_series(1, 2500) i
+            """)
+    void cancelsAQueryWhenItsClientLeaves(String path, String question) throws Exception {
+        Socket client = ask(path, question);
+        try (client) {
+            Eventually.holds(() -> sleepingQueries() == 1);
+        }
+        Eventually.holds(() -> sleepingQueries() == 0);
+    }
+
+    private static Socket ask(String path, String question) throws IOException {
+        Socket client = new Socket("127.0.0.1", server.port());
+        String request = "GET " + path + "?question=" + URLEncoder.encode(question, StandardCharsets.UTF_8)
+                + " HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n";
+        client.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+        return client;
+    }
+
+    private static int sleepingQueries() {
+        return TestDatabase.number(
+                owner, "SELECT count(*) FROM pg_stat_activity WHERE usename = 'reader' AND wait_event = 'PgSleep'");
     }
 
     @Test

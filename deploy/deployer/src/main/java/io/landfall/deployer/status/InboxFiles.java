@@ -3,6 +3,7 @@ package io.landfall.deployer.status;
 import io.landfall.contract.event.EventData.ArrivalState;
 import io.landfall.contract.event.EventData.FileArrived;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import java.util.ArrayList;
@@ -75,17 +76,6 @@ public final class InboxFiles {
                 .filter(other -> other.dataset().equals(file.dataset()))
                 .anyMatch(other -> other.fileId().equals(file.fileId())
                         ? other.generation() >= file.generation()
-                        : arrived.waitsForDataFile() && belongTogether(file.name(), other.name()));
-    }
-
-    /** A checksum file adds a suffix to its data file's name; a companion has another one, a compression's aside. */
-    private static boolean belongTogether(String side, String data) {
-        String stem = withoutSuffix(side);
-        return stem.equals(data) || stem.equals(withoutSuffix(data.replaceFirst("(?i)\\.(gz|zst|bz2|zip)$", "")));
-    }
-
-    private static String withoutSuffix(String name) {
-        int dot = name.lastIndexOf('.');
-        return dot <= name.lastIndexOf('/') ? name : name.substring(0, dot);
+                        : arrived.waitsForDataFile() && CompanionNames.belongTogether(file.name(), other.name()));
     }
 }

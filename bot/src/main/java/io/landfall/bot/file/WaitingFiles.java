@@ -1,0 +1,86 @@
+package io.landfall.bot.file;
+
+import io.landfall.bot.database.Database;
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.upload.InboxFolder;
+import io.landfall.contract.event.EventData.FileArrived;
+import io.landfall.contract.layout.CompanionNames;
+import io.landfall.contract.layout.FileRef;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Finds the files that no longer wait, and those that are back. The job has no event for either. */
+public final class WaitingFiles {
+    private static final Duration INTERVAL = Duration.ofSeconds(3);
+
+    private final Database database;
+    private final FileStates files;
+    private final InboxFolder inbox;
+    private final FileNotifier notifier;
+
+    /** Takes its parts. */
+    public WaitingFiles(Database database, FileStates files, InboxFolder inbox, FileNotifier notifier) {
+        this.database = database;
+        this.files = files;
+        this.inbox = inbox;
+        this.notifier = notifier;
+    }
+
+    /** Compares them with the inbox, outside of transactions, since a mount can hang. Returns when to do it again. */
+    public Duration check() {
+        for (FileState state : database.inTransaction(files::waitingOrJustEnded)) {
+            Optional<WaitEnd> end = end(state);
+            if (!end.equals(state.waitEnd())) {
+                database.change(transaction -> change(transaction, state, end));
+            }
+        }
+        return INTERVAL;
+    }
+
+    private Optional<WaitEnd> end(FileState state) {
+        if (state.waitEnd().equals(Optional.of(WaitEnd.TAKEN)) || isTaken(state)) {
+            return Optional.of(WaitEnd.TAKEN);
+        }
+        Optional<WaitEnd> seen = hasLeft(state) ? Optional.of(WaitEnd.LEFT) : Optional.empty();
+        return inbox.isMounted() ? seen : state.waitEnd();
+    }
+
+    private boolean isTaken(FileState state) {
+        FileRef file = state.file();
+        if (state.hasNoDataset()) {
+            String[] path = file.name().split("/", 2);
+            return path.length == 2
+                    && !database.inTransaction(
+                                    transaction -> files.generations(transaction, FileRef.idOf(path[0], path[1])))
+                            .isEmpty();
+        }
+        return state.waitsFor().filter(FileArrived.DATA_FILE::equals).isPresent()
+                && database
+                        .inTransaction(transaction -> files.arrivedNames(
+                                transaction,
+                                file.dataset(),
+                                CompanionNames.stem(file.name()),
+                                state.waiting().orElseThrow().since()))
+                        .stream()
+                        .anyMatch(data -> CompanionNames.belongTogether(file.name(), data));
+    }
+
+    private boolean hasLeft(FileState state) {
+        FileRef file = state.file();
+        if (state.hasNoDataset()) {
+            return inbox.lacks(file.name());
+        }
+        // Until its contract is accepted, a file is not in the folder of its dataset, but where its sender put it.
+        return inbox.lacks(file.dataset() + "/" + file.name())
+                && (!state.needsContract() || inbox.lacksInEveryFolder(file.name()));
+    }
+
+    private void change(Transaction transaction, FileState checked, Optional<WaitEnd> end) {
+        if (files.find(transaction, checked.file().key()).equals(Optional.of(checked))) { // no event came meanwhile
+            notifier.show(
+                    transaction,
+                    checked.withWaitEnd(end),
+                    checked.waiting().orElseThrow().since());
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.landfall.bot.web;
+
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.net.SocketException;
+import java.nio.channels.CancelledKeyException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
+import org.eclipse.jetty.io.EndPoint;
+
+/** The connection on which a request came. */
+public final class ClientConnection {
+    private final EndPoint endPoint;
+
+    /** Of a request that is being handled. */
+    public ClientConnection(Context context) {
+        this.endPoint = ServletContextRequest.getServletContextRequest(context.req())
+                .getConnectionMetaData()
+                .getConnection()
+                .getEndPoint();
+    }
+
+    /**
+     * Whether the client has left. Jetty does not read while it handles a request of HTTP/1.1, so it would not notice before
+     * the next write. This takes no byte from the socket: one that is readable and has none is at its end.
+     */
+    public boolean isClosed() throws IOException {
+        SocketChannel channel = (SocketChannel) endPoint.getTransport();
+        try (Selector selector = Selector.open()) {
+            channel.register(selector, SelectionKey.OP_READ);
+            return selector.selectNow() > 0 && channel.socket().getInputStream().available() == 0;
+        } catch (ClosedChannelException | CancelledKeyException | SocketException e) {
+            return true;
+        }
+    }
+
+    /** Closes it in the middle of a response. */
+    void abort() {
+        endPoint.close();
+    }
+}
