@@ -18,13 +18,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Cases of a suite in {@code csv-suites/<suite>/cases.json}; the README beside them says what the keys mean. */
-final class SuiteCases {
-    private static final Path SUITES = Path.of("src/test/resources/csv-suites");
+/** The cases in {@code csv-cases.json}. */
+final class CsvCases {
+    private static final Path CASES = Path.of("src/test/resources/csv-cases.json");
 
-    private SuiteCases() {}
+    private CsvCases() {}
 
-    /** What the suite documents, and where Landfall's grammar differs, what Landfall does and why. */
+    /**
+     * A {@code text} in a {@code dialect}, with the names of a {@code header} or with columns by position. It must give
+     * {@code rows} and the rules of {@code quarantined} rows, or be {@code refused} for a reason.
+     */
     record Case(JsonNode json) {
         String name() {
             return json.get("name").asText();
@@ -34,28 +37,14 @@ final class SuiteCases {
             return json.get("text").asText().getBytes(StandardCharsets.UTF_8);
         }
 
-        /** Whether the case is about an option that contracts don't have. */
-        boolean isAboutAnOption() {
-            return json.has("option");
-        }
-
-        Optional<String> difference() {
-            return Optional.ofNullable(json.get("difference"))
-                    .map(each -> each.get("why").asText());
-        }
-
-        private JsonNode judged() {
-            return json.has("difference") ? json.get("difference") : json;
-        }
-
         /** What must come of it. */
         String expected() {
-            if (judged().has("refused")) {
-                return "refused " + judged().get("refused").asText();
+            if (json.has("refused")) {
+                return "refused " + json.get("refused").asText();
             }
             List<String> quarantined = new ArrayList<>();
-            judged().path("quarantined").forEach(rule -> quarantined.add(rule.asText()));
-            return rows(judged().get("rows")) + " quarantined " + quarantined;
+            json.path("quarantined").forEach(rule -> quarantined.add(rule.asText()));
+            return rows(json.get("rows")) + " quarantined " + quarantined;
         }
 
         private static List<List<String>> rows(JsonNode node) {
@@ -103,7 +92,7 @@ final class SuiteCases {
                     List.of(),
                     Optional.empty());
             if (header.isEmpty()) {
-                int fields = rows(judged().path("rows")).stream()
+                int fields = rows(json.path("rows")).stream()
                         .mapToInt(List::size)
                         .findFirst()
                         .orElse(1);
@@ -121,12 +110,9 @@ final class SuiteCases {
         }
     }
 
-    /** All cases of a suite. */
-    static List<Case> of(String suite) throws IOException {
+    static List<Case> all() throws IOException {
         List<Case> cases = new ArrayList<>();
-        new ObjectMapper()
-                .readTree(SUITES.resolve(suite).resolve("cases.json").toFile())
-                .forEach(json -> cases.add(new Case(json)));
+        new ObjectMapper().readTree(CASES.toFile()).forEach(json -> cases.add(new Case(json)));
         return cases;
     }
 }
