@@ -3,6 +3,8 @@ package io.landfall.format.xlsx;
 import io.landfall.format.record.RecordBuilder;
 import io.landfall.format.record.ShortestDecimal;
 import io.landfall.format.xlsx.CellFormats.Shown;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -21,6 +23,8 @@ record SheetCell(int column, String type, String value, Shown shown) {
     private static final Pattern WHOLE = Pattern.compile("-?[0-9]{1,18}");
     private static final Pattern NUMBER = Pattern.compile("[+-]?([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][+-]?[0-9]{1,4})?");
     private static final int CERTAIN_DIGITS = 15;
+    private static final MathContext SHOWN_DIGITS = new MathContext(CERTAIN_DIGITS);
+    private static final double MIN_WITH_MORE_DIGITS = 1e15;
     private static final double MILLIS_OF_DAY = 86_400_000.0;
     private static final LocalDate FIRST_DAY = LocalDate.of(1899, 12, 31);
     private static final LocalDate FIRST_DAY_1904 = LocalDate.of(1904, 1, 1);
@@ -54,7 +58,14 @@ record SheetCell(int column, String type, String value, Shown shown) {
         if (WHOLE.matcher(text).matches()) {
             return text;
         }
-        return NUMBER.matcher(text).matches() ? ShortestDecimal.of(Double.parseDouble(text)) : text;
+        return NUMBER.matcher(text).matches() ? ShortestDecimal.of(withoutNoise(Double.parseDouble(text))) : text;
+    }
+
+    /** Rounds to the 15 significant digits that Excel shows. Digits before the point are all kept: they may be a code. */
+    private static double withoutNoise(double number) {
+        return Math.abs(number) < MIN_WITH_MORE_DIGITS
+                ? new BigDecimal(number).round(SHOWN_DIGITS).doubleValue()
+                : number;
     }
 
     /** Whether a number is short enough to contain no rounding noise, which is true of nearly all. */

@@ -39,6 +39,8 @@ import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.xssf.streaming.SXSSFWorkbook;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reads workbooks from POI, and workbooks whose XML is written by hand. */
 public class XlsxReaderTest {
@@ -101,7 +103,7 @@ public class XlsxReaderTest {
         row.createCell(11).setBlank();
         workbook.getCreationHelper().createFormulaEvaluator().evaluateAll();
         Map<String, String> expected = new LinkedHashMap<>(Map.of(
-                "n", "0.30000000000000004",
+                "n", "0.3",
                 "whole", "42",
                 "noise", "1234567.1",
                 "day", "2024-02-29",
@@ -116,6 +118,25 @@ public class XlsxReaderTest {
             "n", "whole", "noise", "day", "moment", "time", "long", "yes", "error", "formula", "shared", "blank"
         };
         assertThat(texts(bytes(workbook), names).rows()).containsExactly(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3.3000000000000003, 3.3",
+        "434.99999999999994, 435",
+        "-0.7999999999999999, -0.8",
+        "7.000000000000001E-2, 0.07",
+        "0.6666666666666666, 0.666666666666667",
+        "1234567890123.45, 1234567890123.45",
+        "4276123456789012, 4276123456789012"
+    })
+    void readsNumbersWithoutRoundingNoise(double calculated, String shown) throws IOException {
+        Workbook workbook = new XSSFWorkbook();
+        Sheet sheet = workbook.createSheet();
+        row(sheet, 1, "n");
+        sheet.createRow(1).createCell(0).setCellValue(calculated);
+
+        assertThat(texts(bytes(workbook), "n").rows()).containsExactly(Map.of("n", shown));
     }
 
     private static Cell styled(Workbook workbook, Cell cell, String format) {
