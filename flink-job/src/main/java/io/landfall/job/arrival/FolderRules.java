@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Classifies the files in a dataset's folder by name, as the contract declares. */
-final class FolderRules {
+public final class FolderRules {
     private static final List<String> COMPRESSED = List.of(".gz", ".zst", ".bz2", ".zip");
 
     private final String dataset;
@@ -170,7 +170,7 @@ final class FolderRules {
      * The part of the name that a data file shares with its companions: everything before the last dot, without a
      * compression suffix. {@code run.7.csv.gz} and {@code run.7.csv} give {@code run.7}.
      */
-    static String stem(String name) {
+    public static String stem(String name) {
         String stem = name;
         String lower = name.toLowerCase(Locale.ROOT);
         for (String suffix : COMPRESSED) {

@@ -12,10 +12,8 @@ import io.landfall.contract.settings.Setting;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.Hdfs;
-import io.landfall.job.sql.ApplySql;
-import io.landfall.job.sql.SqlAnswer.Mistake;
+import io.landfall.job.sql.SqlCheck;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -49,7 +47,7 @@ public final class ContractTools {
             Usage: ./landfall try <contract> <file>… [--watch]
                    ./landfall try <contract> --last <n>
             Shows which rows of files a contract would reject, and why. Stores and publishes nothing.
-            The contract is a file or the name of a dataset. Companions of the files are not read.
+            The contract is a file or the name of a dataset. Companions are read from beside each file.
 
               --last <n>   use the newest n files that were processed, and show what the contract changes for them
               --watch      try again whenever the contract or its SQL is saved, with the first 20 rows for each rule
@@ -198,18 +196,7 @@ public final class ContractTools {
         if (!contract.sql().get().datasets().isEmpty()) {
             ContractReader.readFolder(context.datasets()).forEach(other -> others.put(other.dataset(), other));
         }
-        try {
-            return ApplySql.mistake(contract, others)
-                    .map(mistake -> new ContractProblem(
-                            contract.dataset()
-                                    + (mistake.path().equals(Mistake.FILE) ? ContractReader.SQL_SUFFIX : SUFFIX),
-                            mistake.line(),
-                            mistake.column(),
-                            mistake.path(),
-                            mistake.message()));
-        } catch (InterruptedException e) {
-            throw new InterruptedIOException(e.toString());
-        }
+        return SqlCheck.problem(contract, others);
     }
 
     /** Reads a contract by its file or by the name of its dataset. */
@@ -258,7 +245,7 @@ public final class ContractTools {
         for (String file : files) {
             String subject = UntrustedText.line(file, 100) + ": ";
             try {
-                ContractTrial trial = ContractTrial.of(contract, context.file(file));
+                ContractTrial trial = ContractTrial.of(contract, context.withCompanions(file, contract));
                 context.print(subject, trial, examples, context.out());
                 if (contract.sql().isPresent()) {
                     context.print(trial.sample(), context.out());

@@ -1,9 +1,12 @@
 package io.landfall.job.contracts;
 
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.job.contracts.ContractTrial.SourceFile;
 import io.landfall.job.contracts.ContractTrial.Violation;
+import io.landfall.job.landing.LocalCompanions;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +48,17 @@ record ToolContext(
             throw new WrongInputException("there is no file " + path);
         }
         return new SourceFile(String.valueOf(path.getFileName()), new LocalFile(path), clock.instant(), Map.of(), hdfs);
+    }
+
+    /** A file of this machine with the parameters of its companions. Warns of required ones that are missing. */
+    SourceFile withCompanions(String name, DatasetContract contract) throws WrongInputException, IOException {
+        SourceFile file = file(name);
+        LocalCompanions companions = LocalCompanions.of(contract, folder.resolve(name), file.original());
+        for (String missing : companions.missing()) {
+            err.println(UntrustedText.message(name + ": tried without its companion " + missing
+                    + ", which is not beside it; in the inbox it would wait for that"));
+        }
+        return new SourceFile(file.name(), file.original(), file.arrivedAt(), companions.parameters(), hdfs);
     }
 
     /** Prints how many rows a contract accepts, and why it rejects others. */

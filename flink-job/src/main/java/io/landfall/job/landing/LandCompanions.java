@@ -6,14 +6,12 @@ import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.arrival.ArrivalNotice.CompanionFile;
 import io.landfall.job.landing.InboxReader.InaccessibleException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Keeps the files that came with a file beside its raw copy, and reads their parameters. */
 final class LandCompanions {
@@ -86,31 +84,10 @@ final class LandCompanions {
      *
      * @throws UnreadableFileException if a required one is missing, or one breaks its conditions
      */
-    Kept complete(List<KeptCompanion> kept, DatasetContract contract) throws IOException {
-        Map<String, String> parameters = new TreeMap<>();
-        for (Companion companion : contract.arrival().companions()) {
-            Optional<KeptCompanion> there = kept.stream()
-                    .filter(each -> each.name().equals(companion.name()))
-                    .findFirst();
-            if (there.isEmpty() && companion.required()) {
-                throw new UnreadableFileException(
-                        "missing-companion",
-                        "its companion, the file of the same name that ends with " + companion.suffix()
-                                + ", did not come; put both into the inbox together");
-            }
-            if (there.isPresent() && !companion.parameters().isEmpty()) {
-                parameters.putAll(ParameterFile.read(companion, there.get().fileName(), content(there.get())));
-            }
-        }
-        return new Kept(List.copyOf(kept), parameters);
-    }
-
-    private byte[] content(KeptCompanion kept) throws IOException {
-        ByteArrayOutputStream content = new ByteArrayOutputStream();
-        try (var in = hdfs.open(kept.path())) {
-            content.write(in.readNBytes(ParameterFile.MAX_BYTES + 1));
-        }
-        return content.toByteArray();
+    Kept complete(List<KeptCompanion> kept, DatasetContract contract, String charsetOfFile) throws IOException {
+        CompanionParameters parameters = new CompanionParameters();
+        kept.forEach(each -> parameters.add(each.name(), each.fileName(), () -> hdfs.open(each.path())));
+        return new Kept(List.copyOf(kept), parameters.read(contract.arrival().companions(), charsetOfFile));
     }
 
     private static String path(String rawPath, String companion) {

@@ -268,7 +268,7 @@ public final class LandUnit {
                     inside.content(),
                     copied.claimed().modified()));
         }
-        return companions.complete(came, contract);
+        return companions.complete(came, contract, inspection.charset());
     }
 
     private static LandedFile landed(

@@ -14,11 +14,9 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.Companion.Parameter;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.format.text.TextCharset;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,13 +56,14 @@ final class ParameterFile {
      * The values of a companion.
      *
      * @param fileName what messages call it
+     * @param charsetOfFile that of the file which it accompanies
      * @return texts by {@code <companion>.<key>}, of all scalars in it
      * @throws UnreadableFileException with everything that is wrong, reason {@code companion}
      */
-    static Map<String, String> read(Companion companion, String fileName, byte[] content)
+    static Map<String, String> read(Companion companion, String fileName, byte[] content, String charsetOfFile)
             throws UnreadableFileException {
         Map<String, String> values = new TreeMap<>();
-        collect(fileName, companion.name(), tree(fileName, content), values);
+        collect(fileName, companion.name(), tree(fileName, content, charsetOfFile), values);
         List<String> problems = new ArrayList<>();
         for (Parameter parameter : companion.parameters()) {
             Optional<String> value = Optional.ofNullable(values.get(companion.name() + "." + parameter.key()));
@@ -77,20 +76,13 @@ final class ParameterFile {
         return values;
     }
 
-    private static JsonNode tree(String fileName, byte[] content) throws UnreadableFileException {
+    private static JsonNode tree(String fileName, byte[] content, String charsetOfFile) throws UnreadableFileException {
         if (content.length > MAX_BYTES) {
             throw new UnreadableFileException(
                     "companion", "its companion " + fileName + " is longer than " + (MAX_BYTES >> 20) + " MB");
         }
         try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(content))
-                    .toString();
-            return parsed(text.startsWith("\uFEFF") ? text.substring(1) : text);
-        } catch (CharacterCodingException e) {
-            throw new UnreadableFileException(
-                    "companion", "its companion " + fileName + " is not written in UTF-8; save it so");
+            return parsed(decoded(fileName, content, charsetOfFile));
         } catch (JsonProcessingException e) {
             String place = e.getLocation() == null
                     ? ""
@@ -100,6 +92,16 @@ final class ParameterFile {
                     "companion",
                     "its companion " + fileName + " is no YAML" + place + ": "
                             + e.getOriginalMessage().lines().findFirst().orElse(""));
+        }
+    }
+
+    private static String decoded(String fileName, byte[] content, String charsetOfFile)
+            throws UnreadableFileException {
+        try {
+            return TextCharset.decodeBeside(charsetOfFile, content);
+        } catch (IOException e) {
+            throw new UnreadableFileException(
+                    "companion", "its companion " + fileName + " is not written in UTF-8; save it so");
         }
     }
 

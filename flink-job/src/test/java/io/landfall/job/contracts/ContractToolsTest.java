@@ -24,6 +24,8 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -254,5 +256,43 @@ class ContractToolsTest {
                   - property: landfall.preprocess
                     value: [{step: scale, column: pressure, factor: %d}]
                 """.formatted(options, factor);
+    }
+
+    @Test
+    void triesAFileWithTheLimitsOfItsCompanion() throws IOException {
+        Files.writeString(folder.resolve("pumps.odcs.yaml"), """
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: pumps
+                version: 1.0.0
+                status: active
+                schema:
+                  - name: rows
+                    properties:
+                      - name: pressure
+                        logicalType: number
+                        customProperties: [{property: landfall.minimumFrom, value: setup.lowest}]
+                customProperties:
+                  - property: landfall.companions
+                    value:
+                      files: [{name: setup, suffix: -setup.yml, required: true, parameters: [{key: lowest, required: true, minimum: 0}]}]
+                """);
+        assertThat(run("try", "pumps.odcs.yaml", "pumps.csv")).as(err()).isZero();
+        assertThat(err()).contains("tried without its companion pumps-setup.yml");
+
+        Files.writeString(folder.resolve("pumps-setup.yml"), "lowest: 3\n");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(folder.resolve("both.zip")))) {
+            for (String name : List.of("pumps.csv", "pumps-setup.yml")) {
+                zip.putNextEntry(new ZipEntry(name));
+                Files.copy(folder.resolve(name), zip);
+            }
+        }
+        assertThat(run("try", "pumps.odcs.yaml", "pumps.csv", "both.zip")).isZero();
+        assertThat(out()).contains("pumps.csv: 1 of 3 rows pass", "both.zip: 1 of 3 rows pass");
+        assertThat(err()).isEmpty();
+
+        Files.writeString(folder.resolve("pumps-setup.yml"), "lowest: -1\n");
+        assertThat(run("try", "pumps.odcs.yaml", "pumps.csv")).isEqualTo(2);
+        assertThat(out()).contains("refused", "'lowest' is -1, less than 0");
     }
 }

@@ -30,7 +30,7 @@ public final class ParameterFileFuzz {
     /** Takes one input. */
     public static void take(byte[] bytes) {
         try {
-            Map<String, String> values = ParameterFile.read(COMPANION, "run.yaml", bytes);
+            Map<String, String> values = ParameterFile.read(COMPANION, "run.yaml", bytes, "UTF-8");
             for (String key : values.keySet()) {
                 if (!key.equals("run") && !key.startsWith("run.")) {
                     throw new AssertionError("key '" + key + "'");

@@ -7,11 +7,14 @@ import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.Companion.Parameter;
 import io.landfall.format.source.UnreadableFileException;
 import java.math.BigDecimal;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ParameterFileTest {
     private static final Companion RUN = new Companion(
@@ -63,7 +66,7 @@ class ParameterFileTest {
         Companion companion = new Companion(
                 "run", ".yaml", true, List.of(parameter("parts", true, "", "", "K\\d+(;K\\d+)*", List.of())));
         byte[] longValue = ("parts: K1" + ";K123".repeat(20_000)).getBytes(StandardCharsets.UTF_8);
-        assertThat(ParameterFile.read(companion, "a.yaml", longValue)).containsOnlyKeys("run.parts");
+        assertThat(ParameterFile.read(companion, "a.yaml", longValue, "UTF-8")).containsOnlyKeys("run.parts");
     }
 
     @Test
@@ -97,14 +100,32 @@ class ParameterFileTest {
         }
         assertThatThrownBy(() -> read(laughs.toString())).isInstanceOf(UnreadableFileException.class);
         assertThatThrownBy(() -> read("[".repeat(5000))).isInstanceOf(UnreadableFileException.class);
-        assertThatThrownBy(() -> ParameterFile.read(RUN, "a.yaml", new byte[] {'a', ':', (byte) 0xff}))
+        assertThatThrownBy(() -> ParameterFile.read(RUN, "a.yaml", new byte[] {'a', ':', (byte) 0xff}, "UTF-8"))
                 .hasMessageContaining("UTF-8");
-        assertThatThrownBy(() -> ParameterFile.read(RUN, "a.yaml", new byte[ParameterFile.MAX_BYTES + 1]))
+        assertThatThrownBy(() -> ParameterFile.read(RUN, "a.yaml", new byte[ParameterFile.MAX_BYTES + 1], "UTF-8"))
                 .hasMessageContaining("longer than 1 MB");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Полигон, windows-1251, UTF-8",
+        "Омск, windows-1251, UTF-16LE",
+        "Я, windows-1251, windows-1251",
+        "Полигон, KOI8-R, KOI8-R",
+        "Полигон, UTF-8, windows-1251",
+        "Полигон, UTF-16, windows-1251",
+        "Полигон, x-UTF-16LE-BOM, UTF-8",
+        "Nürburgring, windows-1252, UTF-8"
+    })
+    void findsTheCharset(String place, String charset, String charsetOfFile) throws Exception {
+        Companion plan = new Companion("plan", ".yaml", true, List.of());
+        byte[] content = ("place: " + place + "\r\n").getBytes(Charset.forName(charset));
+
+        assertThat(ParameterFile.read(plan, "a.yaml", content, charsetOfFile)).isEqualTo(Map.of("plan.place", place));
+    }
+
     private static Map<String, String> read(String yaml) throws UnreadableFileException {
-        return ParameterFile.read(RUN, "a.yaml", yaml.getBytes(StandardCharsets.UTF_8));
+        return ParameterFile.read(RUN, "a.yaml", yaml.getBytes(StandardCharsets.UTF_8), "UTF-8");
     }
 
     private static Optional<String> given(String text) {

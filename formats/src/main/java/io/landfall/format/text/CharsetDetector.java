@@ -91,6 +91,14 @@ final class CharsetDetector {
         throw unsure(possible);
     }
 
+    /** The charset of a short text, in which one Russian word is evidence enough. */
+    String resultOfShortText() throws UnreadableFileException {
+        whole = true;
+        CyrillicCandidate best = CyrillicCandidate.readings(sample).get(0);
+        boolean isUnicode = zeros[0] + zeros[1] > 0 || utf8.isValid(whole) || utf8.isMostlyUtf8();
+        return !isUnicode && best.isPlausibleFromWindows() ? best.charset() : result(List.of());
+    }
+
     private String utf16() throws UnreadableFileException {
         boolean even = (seen & 1) == 0 || !whole;
         if (even && zeros[0] == 0 && isPlausible(StandardCharsets.UTF_16LE)) {

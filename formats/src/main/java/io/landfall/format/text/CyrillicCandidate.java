@@ -37,6 +37,7 @@ final class CyrillicCandidate {
 
     private static final double WORST_AVERAGE = -4.2;
     private static final int FEWEST_LETTERS = 8;
+    private static final int MIN_WORD_LETTERS = 3;
     private static final String SYMBOLS = "\u00A0№«»°±§©®–—“”„’…•µ·";
 
     private final String charset;
@@ -121,5 +122,13 @@ final class CyrillicCandidate {
                 && strange * 200L <= letters
                 && score / letters >= WORST_AVERAGE
                 && score - next.score >= MARGIN;
+    }
+
+    /** Whether this reads as Russian words in windows-1251, however few. */
+    boolean isPlausibleFromWindows() {
+        return charset.equals(CHARSETS.get(0))
+                && letters >= MIN_WORD_LETTERS
+                && strange == 0
+                && score / letters >= WORST_AVERAGE;
     }
 }

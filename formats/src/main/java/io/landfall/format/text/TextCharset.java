@@ -2,9 +2,12 @@ package io.landfall.format.text;
 
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.format.source.UnreadableFileException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Locale;
 
@@ -45,6 +48,36 @@ public final class TextCharset {
         detector.add(head, length);
         detector.addAll(text);
         return detector.result(expectedWords);
+    }
+
+    /**
+     * Decodes a short text that comes with a file: as Unicode if it is that, else in the file's charset if that has one
+     * byte a character, else in the detected one.
+     *
+     * @param charsetOfFile a Java charset name
+     * @throws IOException if the charset is ambiguous, or the text is invalid in it
+     */
+    public static String decodeBeside(String charsetOfFile, byte[] text) throws IOException {
+        String charset = isUtf8(text) ? UTF_8 : find(charsetOfFile, new ByteArrayInputStream(text), List.of());
+        boolean isProven = isUtf8(text) || hasMarkOfUtf16(text, text.length);
+        if (!isProven && Charset.forName(charset).newEncoder().maxBytesPerChar() > 1) {
+            CharsetDetector detector = new CharsetDetector();
+            detector.add(text, text.length);
+            charset = detector.resultOfShortText();
+        }
+        String decoded = Charset.forName(charset)
+                .newDecoder()
+                .decode(ByteBuffer.wrap(text))
+                .toString();
+        return decoded.startsWith("\uFEFF") ? decoded.substring(1) : decoded;
+    }
+
+    private static boolean isUtf8(byte[] text) {
+        Utf8Validator validator = new Utf8Validator();
+        for (byte each : text) {
+            validator.add(each);
+        }
+        return validator.isValid(true);
     }
 
     /** Byte order of UTF-16 without a mark. The standard says big endian, but most programs write little endian. */
