@@ -54,6 +54,10 @@ for argument in "$@"; do
     *.jar | *.yaml)
       [ -f "$argument" ] || fail "there is no file $argument"
       mounts+=(-v "$(readlink -f "$argument"):/given/$(basename "$argument"):ro")
+      # The SQL and the tables beside a contract are part of it.
+      for beside in "${argument%.odcs.yaml}".sql "${argument%.odcs.yaml}".*.csv; do
+        [ ! -f "$beside" ] || mounts+=(-v "$(readlink -f "$beside"):/given/$(basename "$beside"):ro")
+      done
       argument="/given/$(basename "$argument")"
       ;;
   esac

@@ -123,7 +123,7 @@ public final class DatasetPages implements WebFeature {
                 "contract",
                 Map.of(
                         "contract",
-                        ContractReader.read(dataset + ContractReader.SUFFIX, yaml),
+                        store.contract(dataset, sha256),
                         "yaml",
                         new String(yaml, StandardCharsets.UTF_8),
                         "history",

@@ -19,7 +19,7 @@ public final class CommandRecords implements EventReaction {
     private static final int LONGEST_NAME = 100;
 
     /** They only read for a page, or come from the collector. */
-    private static final Set<String> UNRECORDED = Set.of("rejects", "sample", "try", "land");
+    private static final Set<String> UNRECORDED = Set.of("rejects", "sample", "try", "land", "check");
 
     private final Clock clock;
 

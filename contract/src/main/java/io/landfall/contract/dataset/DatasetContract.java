@@ -72,4 +72,10 @@ public record DatasetContract(
                 Optional.empty(),
                 report);
     }
+
+    /** The same contract under another name of its version. */
+    public DatasetContract withVersion(String name) {
+        return new DatasetContract(
+                dataset, title, name, sha256, arrival, format, place, csv, columns, fileRules, preprocess, sql, report);
+    }
 }

@@ -22,7 +22,7 @@ enum CommandArgument {
             "rename",
             "a column's name and its new one, such as cena=price",
             "[a-z][a-z0-9_]{0,63}=[a-z][a-z0-9_]{0,63}"),
-    LIST("list", "the id of a list of fetched inputs, 16 hex digits", "[0-9a-f]{16}"),
+    LIST("list", "the id of a list on HDFS, 16 hex digits", "[0-9a-f]{16}"),
     REASON("reason", "a reason that the file's sender will read", "(?s).+"),
     DRY_RUN("dryRun", "true or false", "true|false"),
     OLDER("older", "a number with s, m, h or d, such as 24h", "[0-9]{1,6}[smhd]"),

@@ -61,6 +61,7 @@ record CommandSchema(String verb, String recipient, List<CommandArgument> requir
                     new CommandSchema("rejects", FLINK_JOB, List.of(DATASET, FILE_ID), List.of(WORKBOOK)),
                     new CommandSchema("sample", FLINK_JOB, List.of(DATASET, FILE_ID), List.of()),
                     new CommandSchema("try", FLINK_JOB, List.of(DATASET), List.of()),
+                    new CommandSchema("check", FLINK_JOB, List.of(DATASET, LIST), List.of()),
                     new CommandSchema("land", FLINK_JOB, List.of(DATASET, LIST), List.of()),
                     new CommandSchema("janitor", FLINK_JOB, List.of(), List.of(DRY_RUN, OLDER)),
                     new CommandSchema(

@@ -186,6 +186,11 @@ public final class Layout {
         return "collected/" + dataset + "/orders";
     }
 
+    /** Folder of empty files, each named after a generation whose undecoded messages the collector is to decode. */
+    public static String decodeOrders(String dataset) {
+        return "collected/" + dataset + "/decode";
+    }
+
     /** How far the collector is with an order. */
     public static String fetchProgress(String dataset, String order) {
         return "collected/" + dataset + "/progress/" + order + ".json";
@@ -234,6 +239,16 @@ public final class Layout {
     /** The proposed contract for a new dataset. */
     public static String draft(String dataset) {
         return DRAFTS + "/" + dataset + ".json";
+    }
+
+    /** The name of a contract's version, if other rules had its declared version before. */
+    public static String contractVersion(String dataset, String sha256) {
+        return "contracts/" + dataset + "/" + sha256 + ".version";
+    }
+
+    /** A set of contracts that is not in force yet, while the job checks it. */
+    public static String checkedContracts(String id) {
+        return "control/checked/." + id + ".tmp"; // named so that the janitor removes one that was left
     }
 
     /** The document of a contract that is or was in force. */

@@ -9,6 +9,7 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.text.UntrustedText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -39,6 +40,17 @@ public final class ApplyContracts {
     /** The contracts of a new set, and what they change. */
     private record Draft(Map<String, String> contracts, List<String> changes, Optional<Integer> restores) {}
 
+    /** Finds mistakes that reading a contract does not show, such as in its SQL. */
+    public interface Check {
+        /**
+         * Returns if the contracts may be put into force. Their documents are in the store.
+         *
+         * @param changed the new and changed contracts
+         * @param next SHA-256 of all contracts that would be in force, by dataset
+         */
+        void require(List<DatasetContract> changed, Map<String, String> next) throws IOException;
+    }
+
     /** Makes a new set from the one that is in force. */
     private interface Change {
         Draft of(ContractSet now) throws IOException;
@@ -51,32 +63,53 @@ public final class ApplyContracts {
      * @throws InvalidContractException with all problems; nothing changes then
      */
     public Optional<ContractSet> apply(List<Document> documents, String by) throws IOException {
+        return apply(documents, by, (changed, next) -> {});
+    }
+
+    /** The same, after a further check. Nothing changes if that throws an exception. */
+    public Optional<ContractSet> apply(List<Document> documents, String by, Check check) throws IOException {
         List<DatasetContract> contracts = ContractReader.readAll(documents);
-        return change(by, now -> {
-            Map<String, String> next = new TreeMap<>(now.contracts());
-            List<String> changes = new ArrayList<>();
-            List<ContractProblem> incompatible = new ArrayList<>();
-            for (int i = 0; i < contracts.size(); i++) {
-                DatasetContract contract = contracts.get(i);
-                Document document = documents.get(i);
-                String before = next.put(contract.dataset(), contract.sha256());
-                if (!contract.sha256().equals(before)) {
-                    changes.add(change(document.name(), before, contract, incompatible));
-                    files.writeNew(Layout.contract(contract.dataset(), contract.sha256()), document.content());
-                }
+        return change(by, now -> draft(now, documents, contracts, check));
+    }
+
+    private Draft draft(ContractSet now, List<Document> documents, List<DatasetContract> contracts, Check check)
+            throws IOException {
+        Map<String, String> next = new TreeMap<>(now.contracts());
+        contracts.forEach(contract -> next.put(contract.dataset(), contract.sha256()));
+        List<DatasetContract> changed = new ArrayList<>();
+        List<String> changes = new ArrayList<>();
+        List<ContractProblem> incompatible = new ArrayList<>();
+        for (int i = 0; i < contracts.size(); i++) {
+            DatasetContract contract = contracts.get(i);
+            Document document = documents.get(i);
+            String before = now.contracts().get(contract.dataset());
+            if (!contract.sha256().equals(before)) {
+                DatasetContract named = keep(contract, document);
+                changed.add(named);
+                changes.add(change(document.name(), before, named, incompatible));
             }
-            for (int i = 0; i < contracts.size(); i++) {
-                String file = documents.get(i).name();
-                unknown(contracts.get(i), next)
-                        .map(dataset -> "there is no dataset " + dataset + "; apply its contract, too")
-                        .map(why -> new ContractProblem(file, 0, 0, "landfall.reads", why))
-                        .ifPresent(incompatible::add);
-            }
-            if (!incompatible.isEmpty()) {
-                throw new InvalidContractException(incompatible);
-            }
-            return new Draft(next, changes, Optional.empty());
-        });
+            unknown(contract, next)
+                    .map(dataset -> "there is no dataset " + dataset + "; apply its contract, too")
+                    .map(why -> new ContractProblem(document.name(), 0, 0, "landfall.reads", why))
+                    .ifPresent(incompatible::add);
+        }
+        if (!incompatible.isEmpty()) {
+            throw new InvalidContractException(incompatible);
+        }
+        check.require(changed, next);
+        return new Draft(next, changes, Optional.empty());
+    }
+
+    /** Stores a contract's document, and returns the contract under the name of its version. */
+    private DatasetContract keep(DatasetContract contract, Document document) throws IOException {
+        String version = new VersionNames(store).of(contract);
+        if (!version.equals(contract.version())) {
+            files.writeNew(
+                    Layout.contractVersion(contract.dataset(), contract.sha256()),
+                    version.getBytes(StandardCharsets.UTF_8));
+        }
+        files.writeNew(Layout.contract(contract.dataset(), contract.sha256()), document.content());
+        return store.contract(contract.dataset(), contract.sha256());
     }
 
     /** A dataset that the SQL of a contract reads, and that is not in force. */
@@ -109,7 +142,7 @@ public final class ApplyContracts {
     }
 
     static String major(DatasetContract contract) {
-        return contract.version().split("\\.", 2)[0];
+        return contract.version().split("[.+]", 2)[0];
     }
 
     /** Takes a dataset out of force. Its rows stay, and new files for it wait. Empty if there is no such dataset. */

@@ -167,6 +167,11 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
         }
     }
 
+    /** Whether both say the same. */
+    boolean isEmpty() {
+        return breaking.isEmpty() && compatible.isEmpty();
+    }
+
     /** Why a new minor version is refused, and what to do. */
     String refusal(DatasetContract old, DatasetContract now) {
         String major = ApplyContracts.major(old);

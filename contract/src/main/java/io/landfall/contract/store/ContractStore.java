@@ -8,6 +8,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,12 +61,15 @@ public final class ContractStore {
     }
 
     /**
-     * A contract that was applied.
+     * A contract that was applied. Its version has a suffix if other rules had the same version before.
      *
      * @throws InvalidContractException if this version of Landfall does not support it
      */
     public DatasetContract contract(String dataset, String sha256) throws IOException {
-        return ContractReader.read(dataset + ContractReader.SUFFIX, document(dataset, sha256));
+        DatasetContract declared = ContractReader.read(dataset + ContractReader.SUFFIX, document(dataset, sha256));
+        return files.read(Layout.contractVersion(dataset, sha256))
+                .map(name -> declared.withVersion(new String(name, StandardCharsets.UTF_8)))
+                .orElse(declared);
     }
 
     private byte[] existing(String path) throws IOException {

@@ -172,4 +172,27 @@ class ApplyContractsTest {
         new ApplyContracts(slow, CLOCK).apply(List.of(contract("seas", "1.0.0", COLUMNS)), "boris");
         assertThat(store.current().orElseThrow().contracts()).containsOnlyKeys("lakes", "rivers", "seas");
     }
+
+    @Test
+    void givesOtherRulesUnderTheSameVersionAnotherName() throws IOException {
+        Document first = withSql("", "level * 2 AS twice");
+        contracts.apply(List.of(first), "admin");
+        ContractSet second = contracts
+                .apply(List.of(withSql("", "level * 3 AS thrice")), "admin")
+                .orElseThrow();
+        String name = "1.0.0+" + second.contracts().getOrDefault("rivers", "").substring(0, 7);
+        assertThat(second.changes()).containsExactly("rivers " + name + ": its SQL is another one");
+        assertThat(version("rivers")).isEqualTo(name);
+
+        contracts.apply(List.of(withSql("# only a comment\n", "level * 3 AS thrice")), "admin");
+        assertThat(version("rivers")).isEqualTo(name);
+        contracts.apply(List.of(first), "admin");
+        assertThat(version("rivers")).isEqualTo("1.0.0");
+    }
+
+    private static Document withSql(String comment, String column) {
+        String text = comment + new String(contract("rivers", "1.0.0", COLUMNS).content(), StandardCharsets.UTF_8)
+                + "\n--- # sql\nCREATE VIEW result AS SELECT *, " + column + " FROM input;";
+        return new Document("rivers.odcs.yaml", text.getBytes(StandardCharsets.UTF_8));
+    }
 }

@@ -9,9 +9,7 @@ import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.CommandLog;
-import io.landfall.job.landing.FileHistory;
 import io.landfall.job.landing.Hdfs;
-import io.landfall.job.landing.ReprocessFile;
 import io.landfall.job.storage.PartRows;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -54,12 +52,11 @@ final class Control {
         verbs.put("land", new LandCollected(contracts, hdfs));
         verbs.put("sample", new SampleFile(contracts, hdfs));
         verbs.put("rejects", new ListRejects(contracts, hdfs));
-        verbs.put(
-                "reprocess",
-                new ReprocessFiles(contracts, new ReprocessFile(hdfs), new FileHistory(hdfs), commands, workers));
+        verbs.put("reprocess", new ReprocessFiles(contracts, hdfs, commands, workers));
         verbs.put("pause", new PauseDataset(contracts, hdfs, clock));
         verbs.put("resume", new ResumeDataset(hdfs));
         verbs.put("fail", new FailFile(contracts, hdfs, clock));
+        verbs.put("check", new CheckContract(hdfs));
         verbs.put("try", new TryContract(contracts, hdfs));
         verbs.put("verify", new VerifyFiles(contracts, hdfs, new Proof(hdfs, new PartRows(hdfs)), clock));
         verbs.put(

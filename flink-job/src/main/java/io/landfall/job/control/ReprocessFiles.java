@@ -2,11 +2,14 @@ package io.landfall.job.control;
 
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.source.TopicSource;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.FileHistory;
+import io.landfall.job.landing.Hdfs;
 import io.landfall.job.landing.ReprocessFile;
 import io.landfall.job.landing.ReprocessFile.NotPossibleException;
 import io.landfall.job.landing.ReprocessFile.Terms;
@@ -26,20 +29,17 @@ import java.util.concurrent.Future;
  */
 final class ReprocessFiles implements Verb {
     private final JobContracts contracts;
+    private final Hdfs hdfs;
     private final ReprocessFile reprocess;
     private final FileHistory generations;
     private final CommandLog commands;
     private final ExecutorService workers;
 
-    ReprocessFiles(
-            JobContracts contracts,
-            ReprocessFile reprocess,
-            FileHistory generations,
-            CommandLog commands,
-            ExecutorService workers) {
+    ReprocessFiles(JobContracts contracts, Hdfs hdfs, CommandLog commands, ExecutorService workers) {
         this.contracts = contracts;
-        this.reprocess = reprocess;
-        this.generations = generations;
+        this.hdfs = hdfs;
+        this.reprocess = new ReprocessFile(hdfs);
+        this.generations = new FileHistory(hdfs);
         this.commands = commands;
         this.workers = workers;
     }
@@ -62,7 +62,20 @@ final class ReprocessFiles implements Verb {
             return chosen.older() ? Answer.done(none + ": nothing to do") : Answer.refused(none);
         }
         List<One> all = claimAll(order, chosen, plan.files());
+        orderDecoding(chosen.dataset(), all);
         return chosen.fileId().isPresent() ? ofOne(all.get(0)) : ofMany(chosen, all);
+    }
+
+    /** Has the collector ask the schema registry again for messages that it could not decode. */
+    private void orderDecoding(String dataset, List<One> all) throws IOException {
+        if (contracts.of(dataset).orElseThrow().arrival().source().orElse(null) instanceof TopicSource topic
+                && topic.registry().isPresent()) {
+            for (Claim claim : all.stream().flatMap(one -> one.claim().stream()).toList()) {
+                if (claim.files().get(0).file().name().startsWith(FileRef.TOPIC)) {
+                    hdfs.write(Layout.decodeOrders(dataset) + "/" + claim.unit().id(), new byte[0]);
+                }
+            }
+        }
     }
 
     private List<One> claimAll(Order order, ChosenFiles chosen, List<String> files) throws IOException {

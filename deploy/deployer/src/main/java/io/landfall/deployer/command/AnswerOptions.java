@@ -55,13 +55,7 @@ final class AnswerOptions {
         Duration longest = patience();
         String commandId = Optional.ofNullable(id).orElseGet(() -> "cli-" + UUID.randomUUID());
         Terminal terminal = context.terminal();
-        StageEvent command = new StageEvent(
-                commandId,
-                arguments.getOrDefault("dataset", verb),
-                "/landfall/cli",
-                Instant.now(),
-                EventType.COMMAND.sequence(),
-                new EventData.Command(verb, arguments, "cli:" + System.getProperty("user.name", "admin")));
+        StageEvent command = command(commandId, verb, arguments);
         try (CommandClient link = CommandClient.open(installation.connections().kafka())) {
             terminal.say(terminal.dim("command " + Terminal.plain(commandId)));
             Waiting waiting = new Waiting(terminal);
@@ -74,6 +68,17 @@ final class AnswerOptions {
             }
             return print(terminal, answer.get());
         }
+    }
+
+    /** A command of the person at the command line. */
+    static StageEvent command(String id, String verb, Map<String, String> arguments) {
+        return new StageEvent(
+                id,
+                arguments.getOrDefault("dataset", verb),
+                "/landfall/cli",
+                Instant.now(),
+                EventType.COMMAND.sequence(),
+                new EventData.Command(verb, arguments, "cli:" + System.getProperty("user.name", "admin")));
     }
 
     /**

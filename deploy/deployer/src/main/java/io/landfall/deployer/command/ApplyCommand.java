@@ -72,7 +72,7 @@ final class ApplyCommand implements Callable<Integer> {
             } else if (remove != null) {
                 applied = contracts.remove(remove, by);
             } else {
-                applied = contracts.apply(documents(installation), by);
+                applied = contracts.apply(documents(installation), by, new SqlCheckByJob(installation, terminal));
             }
         } catch (InvalidContractException e) {
             throw Refusal.wrongInput(e.getMessage() + "\nnothing was changed");

@@ -1,0 +1,51 @@
+package io.landfall.contract.store;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.InvalidContractException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Names versions so that one name stands for one set of rules, also if people change a contract and keep its version. */
+final class VersionNames {
+    private static final int HASH_DIGITS = 7;
+
+    private final ContractStore store;
+
+    VersionNames(ContractStore store) {
+        this.store = store;
+    }
+
+    /** The name for a contract that is about to be applied. One that was in force before keeps its name. */
+    String of(DatasetContract contract) throws IOException {
+        List<String> earlier = store.history().stream()
+                .map(set -> set.contracts().get(contract.dataset()))
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+        if (earlier.contains(contract.sha256())) {
+            return store.contract(contract.dataset(), contract.sha256()).version();
+        }
+        String name = contract.version();
+        for (String sha256 : earlier) {
+            Optional<DatasetContract> namesake = readable(contract.dataset(), sha256)
+                    .filter(old -> (old.version() + "+").startsWith(contract.version() + "+"));
+            if (namesake.isPresent()) {
+                if (ContractDifferences.between(namesake.get(), contract).isEmpty()) {
+                    return namesake.get().version();
+                }
+                name = contract.version() + "+" + contract.sha256().substring(0, HASH_DIGITS);
+            }
+        }
+        return name;
+    }
+
+    private Optional<DatasetContract> readable(String dataset, String sha256) throws IOException {
+        try {
+            return Optional.of(store.contract(dataset, sha256));
+        } catch (InvalidContractException e) {
+            return Optional.empty(); // written for another release; it must not prevent its replacement
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.landfall.job.control;
+
+import io.landfall.contract.dataset.ContractSql;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.store.CandidateContracts;
+import io.landfall.contract.store.ContractStore;
+import io.landfall.job.landing.Hdfs;
+import io.landfall.job.sql.SqlCheck;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** {@code check}: runs the SQL of a contract that is about to be applied. It fails with the first mistake. */
+final class CheckContract implements Verb {
+    private final Hdfs hdfs;
+
+    CheckContract(Hdfs hdfs) {
+        this.hdfs = hdfs;
+    }
+
+    @Override
+    public Answer carryOut(Order order) throws IOException, RefusedException {
+        String dataset = order.required("dataset");
+        Map<String, String> candidates = hdfs.read(Layout.checkedContracts(order.required("list")))
+                .map(json -> Json.read(json, CandidateContracts.class).contracts())
+                .orElse(Map.of());
+        Map<String, DatasetContract> contracts = new HashMap<>();
+        load(dataset, candidates, contracts);
+        DatasetContract contract = contracts.get(dataset);
+        if (contract == null) {
+            throw new RefusedException("it has no contract");
+        }
+        return SqlCheck.problem(contract, contracts)
+                .map(problem -> Answer.failed(problem.toString()))
+                .orElseGet(() -> Answer.done("no mistakes"));
+    }
+
+    /** Loads the contract of a dataset, and those of all datasets that it reads. */
+    private void load(String dataset, Map<String, String> candidates, Map<String, DatasetContract> loaded)
+            throws IOException {
+        String sha256 = candidates.get(dataset);
+        if (sha256 == null || loaded.containsKey(dataset)) {
+            return;
+        }
+        DatasetContract contract = new ContractStore(hdfs).contract(dataset, sha256);
+        loaded.put(dataset, contract);
+        for (String other : contract.sql().map(ContractSql::datasets).orElse(List.of())) {
+            load(other, candidates, loaded);
+        }
+    }
+
+    @Override
+    public boolean isLong() {
+        return true;
+    }
+}
