@@ -1,7 +1,11 @@
 package io.landfall.collect;
 
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.source.CollectedInput;
 import java.io.ByteArrayOutputStream;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -76,5 +80,18 @@ final class MessageRange {
     /** The name of the input. */
     String name(String topic, int partition) {
         return FileRef.TOPIC + topic + "/" + partition + "/" + first + "-" + (next - 1);
+    }
+
+    /** Describes the lines of a range for the job. */
+    static CollectedInput input(String name, byte[] content, Instant time) {
+        return new CollectedInput(
+                name,
+                content.length,
+                time,
+                HandOver.sha256(content),
+                "",
+                LocalDate.ofInstant(time, ZoneOffset.UTC),
+                true,
+                true);
     }
 }

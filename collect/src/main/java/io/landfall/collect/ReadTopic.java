@@ -56,6 +56,7 @@ final class ReadTopic {
     private final Clock clock;
     private final Obstacle obstacle;
     private final HandOver handOver;
+    private final Optional<DecodeOrders> decodeOrders;
     private final TopicIdentity identity;
     /** By partition; also of topics that an earlier contract named. */
     private final Map<String, CollectedInput> newest = new HashMap<>();
@@ -90,6 +91,7 @@ final class ReadTopic {
         this.begun = SteadyTime.now();
         this.obstacle = obstacle;
         this.handOver = new HandOver(hdfs, dataset, job, clock, this::remembered);
+        this.decodeOrders = registry.map(schemas -> new DecodeOrders(hdfs, dataset, schemas, handOver));
         this.identity = new TopicIdentity(hdfs, dataset, broker, source.topic());
     }
 
@@ -161,6 +163,9 @@ final class ReadTopic {
                 }
                 if (isDue()) {
                     closeRanges();
+                }
+                if (decodeOrders.isPresent()) {
+                    decodeOrders.get().carryOutIfDue();
                 }
                 handOver.closeIfDue();
                 obstacle.note();
@@ -257,7 +262,9 @@ final class ReadTopic {
     }
 
     private void take(ConsumerRecord<byte[], byte[]> message) throws IOException, InterruptedException {
-        byte[] text = registry.isPresent() ? registry.get().json(message.value()) : message.value();
+        byte[] text = registry.isPresent()
+                ? registry.get().json(message.value())
+                : SchemaRegistry.withoutRegistry(message.value());
         MessageRange range = open.get(message.partition());
         if (range != null && !range.takes(message.offset())) {
             closeRanges();
@@ -282,15 +289,8 @@ final class ReadTopic {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         for (Map.Entry<Integer, MessageRange> range : open.entrySet()) {
             byte[] content = range.getValue().content();
-            CollectedInput input = new CollectedInput(
-                    range.getValue().name(source.topic(), range.getKey()),
-                    content.length,
-                    now,
-                    HandOver.sha256(content),
-                    "",
-                    LocalDate.ofInstant(now, ZoneOffset.UTC),
-                    true,
-                    true);
+            CollectedInput input =
+                    MessageRange.input(range.getValue().name(source.topic(), range.getKey()), content, now);
             handOver.store(input, content);
             remember(input);
             handOver.add(input);

@@ -8,11 +8,15 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.source.ApiRequest;
 import io.landfall.format.avro.AvroMessages;
 import io.landfall.format.avro.UnreadableMessageException;
+import io.landfall.format.json.UndecodedMessage;
+import io.landfall.format.text.EightBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.LocalDate;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +48,7 @@ final class SchemaRegistry {
     }
 
     /**
-     * A message as JSON. One that can't be read becomes a text that says why, and is rejected for it.
+     * A message as JSON. One that can't be read becomes an {@link UndecodedMessage}.
      *
      * @throws IOException if the registry does not answer
      */
@@ -53,13 +57,13 @@ final class SchemaRegistry {
             return message;
         }
         if (message.length < HEADER || message[0] != 0) {
-            return unreadable("it does not begin with the number of a schema");
+            return UndecodedMessage.line("it does not begin with the number of a schema", message);
         }
         int id = ByteBuffer.wrap(message, 1, Integer.BYTES).getInt();
         try {
             return messages.json(schema(id), message, HEADER);
         } catch (UnreadableMessageException e) {
-            return unreadable(e.getMessage());
+            return UndecodedMessage.line(String.valueOf(e.getMessage()), message);
         }
     }
 
@@ -86,7 +90,23 @@ final class SchemaRegistry {
         return schema;
     }
 
-    private static byte[] unreadable(@Nullable String why) {
-        return Json.bytes("no message in Avro: " + why);
+    /** Lines of messages in which those that were kept undecoded are decoded now, as far as possible. All keep their lines. */
+    byte[] decodeKept(byte[] lines) throws IOException {
+        MessageRange range = new MessageRange(0);
+        long number = 0;
+        for (int start = 0; start < lines.length; number++) {
+            int end = EightBytes.indexOf((byte) '\n', lines, start, lines.length);
+            Optional<UndecodedMessage> kept = UndecodedMessage.in(lines, start, end - start);
+            range.add(number, kept.isPresent() ? json(kept.get().bytes()) : Arrays.copyOfRange(lines, start, end));
+            start = end + 1;
+        }
+        return range.content();
+    }
+
+    /** A message of a topic without a registry. One in Avro is kept, for the time when the contract names one. */
+    static byte @Nullable [] withoutRegistry(byte @Nullable [] message) {
+        return message != null && message.length >= HEADER && message[0] == 0
+                ? UndecodedMessage.line("the contract has no landfall.registry", message)
+                : message;
     }
 }

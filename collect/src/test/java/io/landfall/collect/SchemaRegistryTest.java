@@ -44,6 +44,7 @@ class SchemaRegistryTest {
             """);
 
     private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger lateStatus = new AtomicInteger(404);
     private HttpServer server;
     private String host;
 
@@ -54,7 +55,7 @@ class SchemaRegistryTest {
         server.createContext("/v7/schemas/ids/", exchange -> {
             asked.incrementAndGet();
             String id = exchange.getRequestURI().getPath().replaceAll(".*/", "");
-            int status = id.equals("404") ? 404 : id.equals("401") ? 401 : id.equals("500") ? 500 : 200;
+            int status = id.equals("404") ? lateStatus.get() : id.equals("401") ? 401 : id.equals("500") ? 500 : 200;
             String schema = id.equals("8") ? "{\"type\": \"wrong\"}" : SCHEMA.toString();
             byte[] body = status == 200 ? Json.bytes(Map.of("schema", schema)) : "{}".getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(status, body.length);
@@ -165,6 +166,26 @@ class SchemaRegistryTest {
             assertThatThrownBy(() -> registry.json(message(401, reading())))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("401");
+        }
+    }
+
+    @Test
+    void keepsTheBytesOfAMessageUntilItsSchemaIsKnown() throws Exception {
+        try (ApiClient client = client()) {
+            SchemaRegistry registry = registry(client);
+            String row = text(registry.json(message(7, reading())));
+            String damaged = text(registry.json(new byte[] {1, '\n', -1}));
+            assertThat(damaged).endsWith("base64:AQr/\"");
+            String lines = row + "\n\n" + text(registry.json(message(404, reading()))) + "\n" + damaged + "\n";
+            assertThat(text(registry.decodeKept(lines.getBytes(StandardCharsets.UTF_8))))
+                    .isEqualTo(lines);
+
+            lateStatus.set(200);
+
+            assertThat(text(registry.decodeKept(lines.getBytes(StandardCharsets.UTF_8))))
+                    .isEqualTo(row + "\n\n" + row + "\n" + damaged + "\n");
+            byte[] kept = Objects.requireNonNull(SchemaRegistry.withoutRegistry(message(10, reading())));
+            assertThat(text(registry.decodeKept(kept))).isEqualTo(row + "\n");
         }
     }
 }

@@ -7,7 +7,6 @@ import io.landfall.format.record.RecordSink;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.ExpansionLimit;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
@@ -18,7 +17,6 @@ public final class AvroMessages {
     private static final int LONGEST_REASON = 200;
 
     private final RecordBuilder record;
-    private final Text text = new Text();
 
     /** Converts messages of a dataset. */
     public AvroMessages(DatasetContract contract) {
@@ -64,13 +62,18 @@ public final class AvroMessages {
         } catch (IOException | RuntimeException | StackOverflowError e) {
             throw new UnreadableMessageException("it does not fit its schema: " + why(e));
         }
+        Text text = new Text();
         record.finish(1, text);
+        if (!text.problem.isEmpty()) {
+            throw new UnreadableMessageException(text.problem);
+        }
         return text.json;
     }
 
     /** Takes the whole record as JSON; what the contract wants of it is read later. */
     private static final class Text implements RecordSink {
         private byte[] json = new byte[0];
+        private String problem = "";
 
         @Override
         public boolean isFull() {
@@ -94,7 +97,7 @@ public final class AvroMessages {
 
         @Override
         public void malformed(long line, String rule, String reason, byte[] raw, int offset, int length) {
-            json = reason.getBytes(StandardCharsets.UTF_8);
+            problem = reason;
         }
     }
 }

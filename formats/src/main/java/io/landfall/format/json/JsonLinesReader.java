@@ -16,6 +16,7 @@ import io.landfall.format.text.EightBytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,7 +130,15 @@ public final class JsonLinesReader implements RecordReader {
             malformed(sink, RecordLimits.TOO_LONG, RecordLimits.recordTooLong());
             return;
         }
-        if (!path.isEmpty()) {
+        Optional<UndecodedMessage> undecoded = UndecodedMessage.in(line.array(), 0, length);
+        if (undecoded.isPresent()) {
+            malformed(
+                    sink,
+                    RULE,
+                    "the message can't be decoded as Avro: "
+                            + UntrustedText.line(undecoded.get().cause(), 200)
+                            + "; its bytes are kept, and reprocess tries again");
+        } else if (!path.isEmpty()) {
             openRows(length, sink);
         } else if (shape == null || !shape.read(line.array(), length, lineNumber, sink)) {
             parseObject(length, sink);
