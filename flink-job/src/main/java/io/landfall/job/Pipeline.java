@@ -19,7 +19,6 @@ import io.landfall.job.storage.SplitDone;
 import io.landfall.job.storage.StoreRows;
 import io.landfall.job.validation.TypedBatch;
 import io.landfall.job.validation.ValidateRows;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.typeinfo.Types;
@@ -34,6 +33,8 @@ import org.apache.flink.streaming.api.functions.async.AsyncFunction;
  * The whole graph. Files that arrive are claimed, land on HDFS and are queued there; their ranges are read from the queue,
  * validated, preprocessed and stored in row batches; when all are done, the files are sealed. Commands can have files
  * processed again. Every stage publishes its events.
+ *
+ * <p>Savepoints find the state of an operator by its uid, so a uid never changes. Names are for people and may change.
  */
 public final class Pipeline {
     private static final int IN_FLIGHT = 64;
@@ -69,9 +70,15 @@ public final class Pipeline {
                 Landing.claim(settings),
                 Claims.class,
                 IN_FLIGHT,
+                "claim-files",
                 "Claim files");
         DataStream<Claims> commanded = async(
-                commands, new CommandExecution(settings, contracts), Claims.class, IN_FLIGHT, "Carry out commands");
+                commands,
+                new CommandExecution(settings, contracts),
+                Claims.class,
+                IN_FLIGHT,
+                "carry-out-commands",
+                "Carry out commands");
         DataStream<StageEvent> unknown = async(
                 arrived.filter(UnknownFile.class::isInstance)
                         .uid("unknown-files")
@@ -80,12 +87,14 @@ public final class Pipeline {
                 ProposeContracts.forUnknownFiles(settings, contracts),
                 StageEvent.class,
                 MANY_IN_FLIGHT,
+                "propose-contracts",
                 "Propose contracts");
         DataStream<StageEvent> landed = async(
                 units(claimed, "arrived").union(units(commanded, "commanded")).keyBy(Claim::about, Types.STRING),
                 LandClaims.land(settings),
                 StageEvent.class,
                 IN_FLIGHT,
+                "land-files-on-hdfs",
                 "Land files on HDFS");
 
         DataStream<SliceBatch> parsed = env.fromSource(
@@ -115,10 +124,10 @@ public final class Pipeline {
 
     /** Blocking work, off the task's own thread. */
     private static <I, O> DataStream<O> async(
-            DataStream<I> in, AsyncFunction<I, O> work, Class<O> type, int inFlight, String name) {
+            DataStream<I> in, AsyncFunction<I, O> work, Class<O> type, int inFlight, String uid, String name) {
         return AsyncDataStream.unorderedWait(in, work, NO_TIMEOUT, TimeUnit.DAYS, inFlight)
                 .returns(JsonTypeInformation.of(type))
-                .uid(name.toLowerCase(Locale.ROOT).replace(' ', '-'))
+                .uid(uid)
                 .name(name);
     }
 

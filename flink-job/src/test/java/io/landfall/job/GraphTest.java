@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.job.arrival.InboxSource;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
+import io.landfall.job.event.StateNames;
 import io.landfall.job.landing.Hdfs;
 import io.landfall.job.parsing.RawSource;
 import java.io.IOException;
@@ -28,7 +29,7 @@ class GraphTest {
     Path folder;
 
     @Test
-    void everyOperatorHasAStableIdAndANameThatIsAVerbPhrase() {
+    void everyOperatorHasAUidAndThoseOfReleasesStay() {
         StreamGraph graph = graph();
         List<String> ids = new ArrayList<>();
         for (StreamNode node : graph.getStreamNodes()) {
@@ -41,14 +42,37 @@ class GraphTest {
                 .contains(
                         "watch-inbox",
                         "read-commands",
-                        "propose-contracts",
                         "claim-files",
                         "carry-out-commands",
+                        "unknown-files",
+                        "propose-contracts",
+                        "units-arrived",
+                        "units-commanded",
                         "land-files-on-hdfs",
                         "parse-files",
+                        "validate-rows",
+                        "preprocess-rows",
                         "store-rows",
                         "seal-files",
-                        "clear-inbox-sealed");
+                        "events-arrived",
+                        "events-commanded",
+                        "closed-landed",
+                        "closed-sealed",
+                        "clear-inbox-landed",
+                        "clear-inbox-sealed",
+                        "publish-unknown",
+                        "publish-arrived",
+                        "publish-commanded",
+                        "publish-landed",
+                        "publish-sealed",
+                        "publish-cleared-landed",
+                        "publish-cleared-sealed");
+    }
+
+    @Test
+    void stateKeepsTheNamesThatSavepointsOfReleasesContain() {
+        assertThat(List.of(StateNames.FINISHED_SPLITS, StateNames.TOPIC_CLOCK, StateNames.LATE_ROWS))
+                .containsExactly("splits", "clock", "rows");
     }
 
     @Test

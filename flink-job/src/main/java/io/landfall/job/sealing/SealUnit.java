@@ -13,6 +13,7 @@ import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.event.JsonTypeInformation;
+import io.landfall.job.event.StateNames;
 import io.landfall.job.landing.FailUnit;
 import io.landfall.job.landing.Hdfs;
 import io.landfall.job.landing.LostFile;
@@ -68,7 +69,8 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
     @Override
     public void open(OpenContext context) throws IOException {
         splits = getRuntimeContext()
-                .getMapState(new MapStateDescriptor<>("splits", Types.INT, JsonTypeInformation.of(SplitDone.class)));
+                .getMapState(new MapStateDescriptor<>(
+                        StateNames.FINISHED_SPLITS, Types.INT, JsonTypeInformation.of(SplitDone.class)));
         Clock clock = Clock.systemUTC();
         hdfs = Hdfs.connect(settings.hdfs());
         files = new JudgeFiles(hdfs);

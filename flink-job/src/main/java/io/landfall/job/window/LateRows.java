@@ -1,5 +1,6 @@
 package io.landfall.job.window;
 
+import io.landfall.job.event.StateNames;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
@@ -33,7 +34,8 @@ final class LateRows extends RichMapFunction<Tuple3<String, Long, double[]>, Tup
 
     @Override
     public void initializeState(FunctionInitializationContext context) throws Exception {
-        state = context.getOperatorStateStore().getListState(new ListStateDescriptor<>("rows", Types.LONG));
+        state = context.getOperatorStateStore()
+                .getListState(new ListStateDescriptor<>(StateNames.LATE_ROWS, Types.LONG));
         Iterator<Long> before = state.get().iterator();
         rows = before.hasNext() ? before.next() : 0;
     }

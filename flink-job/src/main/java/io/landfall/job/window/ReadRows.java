@@ -2,6 +2,7 @@ package io.landfall.job.window;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.source.StreamWindow;
+import io.landfall.job.event.StateNames;
 import io.landfall.job.parsing.MessageRows;
 import io.landfall.job.parsing.SliceBatch;
 import io.landfall.job.preprocessing.PreprocessRows;
@@ -72,8 +73,8 @@ final class ReadRows extends AbstractStreamOperator<Tuple3<String, Long, double[
         StreamWindow window = AppliedContract.window(contract);
         clock = new TopicClock(window.length().toMillis(), window.lateness().toMillis());
         clockState = context.getOperatorStateStore()
-                .getListState(
-                        new ListStateDescriptor<>("clock", PrimitiveArrayTypeInfo.LONG_PRIMITIVE_ARRAY_TYPE_INFO));
+                .getListState(new ListStateDescriptor<>(
+                        StateNames.TOPIC_CLOCK, PrimitiveArrayTypeInfo.LONG_PRIMITIVE_ARRAY_TYPE_INFO));
         clock.restore(clockState.get());
     }
 

@@ -77,9 +77,9 @@ public final class WindowJob {
     private final String broker;
     private final String ownBroker;
 
-    private WindowJob(AppliedContract applied, String broker, String ownBroker) throws IOException {
+    WindowJob(AppliedContract applied, DatasetContract contract, String broker, String ownBroker) {
         this.applied = applied;
-        this.contract = applied.read();
+        this.contract = contract;
         this.source = AppliedContract.topic(contract);
         this.window = AppliedContract.window(contract);
         this.broker = broker;
@@ -96,7 +96,7 @@ public final class WindowJob {
         Settings settings = Settings.of(System.getenv());
         AppliedContract applied = new AppliedContract(
                 settings.uri(Setting.HDFS).toString().replaceAll("/+$", ""), arguments[0], arguments[1]);
-        new WindowJob(applied, arguments[2], settings.text(Setting.KAFKA)).run();
+        new WindowJob(applied, applied.read(), arguments[2], settings.text(Setting.KAFKA)).run();
     }
 
     private static void endWithParent() {
@@ -119,6 +119,12 @@ public final class WindowJob {
     private void run() throws Exception {
         makeTopics();
         Configuration configuration = configuration();
+        LOG.info("{}: figures of each {} go to {}", contract.dataset(), window.length(), window.topic());
+        run(graph(configuration), configuration);
+    }
+
+    /** The whole graph. Checkpoints are found by the job's id and their state by the uids, so neither ever changes. */
+    StreamGraph graph(Configuration configuration) {
         StreamExecutionEnvironment env = StreamExecutionEnvironment.createLocalEnvironment(1, configuration);
         SingleOutputStreamOperator<Tuple3<String, Long, double[]>> rows = env.fromSource(
                         topic(), WatermarkStrategy.noWatermarks(), "Read " + source.topic())
@@ -130,8 +136,7 @@ public final class WindowJob {
                 .window(TumblingEventTimeWindows.of(window.length()))
                 .sideOutputLateData(late)
                 .aggregate(new SumUp(), new WindowResult(applied), SUMS, SUMS, MESSAGES)
-                // Sums of other columns or stretches are of no use to a changed contract.
-                .uid("sum-up-" + FileRef.idOf(contract.dataset(), window.toString()))
+                .uid(WindowUid.of(contract.dataset(), window))
                 .name("Sum up " + window.length());
         results.sinkTo(sink(window.topic())).uid("results").name("Write " + window.topic());
         results.getSideOutput(late)
@@ -142,10 +147,9 @@ public final class WindowJob {
                 .sinkTo(sink(window.topic() + StreamWindow.LATE))
                 .uid("late-results")
                 .name("Write late rows");
-        LOG.info("{}: figures of each {} go to {}", contract.dataset(), window.length(), window.topic());
         StreamGraph graph = env.getStreamGraph();
         graph.setJobId(JobID.fromHexString(jobId()));
-        run(graph, configuration);
+        return graph;
     }
 
     @SuppressWarnings("try") // an interruption ends the process anyway
