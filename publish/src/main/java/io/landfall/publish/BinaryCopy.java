@@ -1,5 +1,6 @@
 package io.landfall.publish;
 
+import io.landfall.contract.message.Message;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -66,8 +67,7 @@ final class BinaryCopy {
             // If the query fails after its first rows, the driver ends the result without an exception.
             if (copied != expected) {
                 throw new UnpublishableException(
-                        "has a part of which only %d of %d rows can be read; ./landfall verify finds it"
-                                .formatted(copied, expected));
+                        Message.of("publish.part-damaged").with("read", copied).with("rows", expected));
             }
         }
     }
@@ -116,7 +116,7 @@ final class BinaryCopy {
             case DOUBLE -> field(Double.BYTES).putDouble(vector.getDouble(row));
             case BOOLEAN -> field(1).put((byte) (vector.getBoolean(row) ? 1 : 0));
             case NUMERIC -> bytes(ByteConverter.numeric(vector.getBigDecimal(row)));
-            case TEXT -> bytes(vector.getString(row).getBytes(StandardCharsets.UTF_8));
+            case TEXT -> bytes(StoredText.withoutNul(vector.getString(row)).getBytes(StandardCharsets.UTF_8));
         }
     }
 

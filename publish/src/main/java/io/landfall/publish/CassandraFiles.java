@@ -75,14 +75,23 @@ final class CassandraFiles {
     }
 
     void put(LedgerEntry entry) {
+        put(entry, entry.file().generation(), entry.parts(Part.Kind.CURATED));
+    }
+
+    /** Lists a refused file without rows, so that its generation can come again and older ones can't. */
+    void putRefused(LedgerEntry entry) {
+        put(entry, entry.file().generation() - 1, List.of());
+    }
+
+    private void put(LedgerEntry entry, int generation, List<Part> parts) {
         session.execute(
                 "INSERT INTO landfall_files (dataset, file_id, generation, sealed, parts, file_order)"
                         + " VALUES (?, ?, ?, ?, ?, ?)",
                 dataset.name(),
                 entry.file().fileId(),
-                entry.file().generation(),
+                generation,
                 ChronoUnit.MICROS.between(Instant.EPOCH, entry.sealedAt()),
-                json(entry.parts(Part.Kind.CURATED)),
+                json(parts),
                 json(FileOrder.of(entry)));
     }
 

@@ -1,13 +1,17 @@
 package io.landfall.publish;
 
+import static io.landfall.publish.RowTables.quoted;
+
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
-import com.datastax.oss.driver.api.core.metadata.schema.TableMetadata;
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.landfall.contract.dataset.PublishRules.KeyTable;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.Message;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -34,8 +38,12 @@ final class CassandraRows {
     private static final Logger LOG = LoggerFactory.getLogger(CassandraRows.class);
     private static final int IN_FLIGHT = 512;
 
+    /** A large row counts as several, so that the rows in flight fit the heap. */
+    private static final int BYTES_PER_PERMIT = 16 << 10;
+
     private final CqlSession session;
     private final KeyTable table;
+    private final CassandraTable schema;
     private final LocalParts parts;
     private final Semaphore free = new Semaphore(IN_FLIGHT);
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
@@ -43,6 +51,7 @@ final class CassandraRows {
     CassandraRows(CqlSession session, KeyTable table, LocalParts parts) {
         this.session = session;
         this.table = table;
+        this.schema = new CassandraTable(session, table);
         this.parts = parts;
     }
 
@@ -68,20 +77,24 @@ final class CassandraRows {
      */
     void insert(String source, Map<String, Instant> sealed, Optional<Duration> last)
             throws IOException, InterruptedException, SQLException {
-        Map<String, String> columns = parts.columns(source);
-        prepare(columns);
-        List<String> names = List.copyOf(columns.keySet());
+        Map<String, String> places = schema.prepare(parts.columns(source));
+        List<String> names = List.copyOf(places.keySet());
+        Map<String, String> cells = new LinkedHashMap<>();
+        places.values().forEach(place -> cells.put(quoted(place), "?"));
+        // After a change of type, the old column must not keep the value of the row that is replaced.
+        names.forEach(name -> cells.putIfAbsent(quoted(name), "null"));
         PreparedStatement insert = session.prepare("INSERT INTO %s (%s) VALUES (%s) USING TTL ?"
                 .formatted(
-                        quoted(table.table()),
-                        names.stream().map(CassandraRows::quoted).collect(Collectors.joining(", ")),
-                        names.stream().map(name -> "?").collect(Collectors.joining(", "))));
+                        quoted(table.table()), String.join(", ", cells.keySet()), String.join(", ", cells.values())));
         read(source, names, "", row -> {
             Instant sealedAt = sealed.get(row.getString("_file_id") + "-g" + row.getInt("_generation"));
             if (sealedAt != null) {
                 List<@Nullable Object> values = new ArrayList<>();
                 for (int i = 1; i <= names.size(); i++) {
                     values.add(value(row, i));
+                }
+                if (!schema.fitKey(values)) {
+                    throw new UnpublishableException(Message.of("publish.no-key"));
                 }
                 values.add(CassandraTarget.secondsLeft(last, sealedAt));
                 send(insert.bind(values.toArray()));
@@ -90,24 +103,30 @@ final class CassandraRows {
         await();
     }
 
-    /** Removes the keys that an earlier generation of a file had. */
+    /** Removes the keys of a generation of a file. Keys that the table can't have are not in it. */
     void remove(String fileId, int generation, List<Part> old) throws IOException, InterruptedException, SQLException {
-        PreparedStatement delete = session.prepare("DELETE FROM %s WHERE %s"
+        String statement = "DELETE FROM %s WHERE %s"
                 .formatted(
                         quoted(table.table()),
-                        table.key().stream().map(name -> quoted(name) + " = ?").collect(Collectors.joining(" AND "))));
+                        table.key().stream().map(name -> quoted(name) + " = ?").collect(Collectors.joining(" AND ")));
         for (Part part : old) {
             if (!parts.isThere(part)) {
                 LOG.warn("{} is no longer on HDFS; rows that only it had stay in {}", part.path(), table.table());
                 continue;
             }
             String source = parts.rows(List.of(part));
+            if (!schema.takesKeysOf(parts.columns(source))) {
+                continue;
+            }
+            PreparedStatement delete = session.prepare(statement);
             read(source, table.key(), " WHERE _file_id = '" + fileId + "' AND _generation = " + generation, row -> {
                 List<@Nullable Object> values = new ArrayList<>();
                 for (int i = 1; i <= table.key().size(); i++) {
                     values.add(value(row, i));
                 }
-                send(delete.bind(values.toArray()));
+                if (schema.fitKey(values)) {
+                    send(delete.bind(values.toArray()));
+                }
             });
             parts.forget();
         }
@@ -120,7 +139,7 @@ final class CassandraRows {
 
     private void read(String source, List<String> names, String where, RowVisitor visitor)
             throws IOException, InterruptedException, SQLException {
-        String columns = names.stream().map(RowTables::quoted).collect(Collectors.joining(", "));
+        String columns = LocalParts.forJava(names, parts.columns(source));
         try (Statement statement = parts.duckdb().createStatement();
                 ResultSet rows = statement.executeQuery(
                         "SELECT " + columns + ", _file_id, _generation FROM " + source + where)) {
@@ -141,12 +160,17 @@ final class CassandraRows {
 
     private void send(BoundStatement statement) throws IOException, InterruptedException {
         check();
-        free.acquire();
+        int bytes = 0;
+        for (ByteBuffer value : statement.getValues()) {
+            bytes += value == null ? 0 : value.remaining();
+        }
+        int permits = Math.min(IN_FLIGHT, 1 + bytes / BYTES_PER_PERMIT);
+        free.acquire(permits);
         session.executeAsync(statement).whenComplete((done, problem) -> {
             if (problem != null) {
                 failure.compareAndSet(null, problem);
             }
-            free.release();
+            free.release(permits);
         });
     }
 
@@ -158,53 +182,11 @@ final class CassandraRows {
 
     private void check() throws IOException {
         Throwable problem = failure.get();
+        if (problem instanceof InvalidQueryException refusal) {
+            throw refusal;
+        }
         if (problem != null) {
             throw new IOException("Cassandra does not take rows: " + problem.getMessage(), problem);
         }
-    }
-
-    /** Makes the table, or adds what it lacks. */
-    private void prepare(Map<String, String> columns) throws UnpublishableException {
-        String partition = table.partition().stream().map(CassandraRows::quoted).collect(Collectors.joining(", "));
-        String rest = table.key().stream()
-                .filter(name -> !table.partition().contains(name))
-                .map(name -> ", " + quoted(name))
-                .collect(Collectors.joining());
-        List<String> all = new ArrayList<>();
-        for (Map.Entry<String, String> column : columns.entrySet()) {
-            all.add(quoted(column.getKey()) + " " + type(column.getValue()));
-        }
-        session.execute("CREATE TABLE IF NOT EXISTS %s (%s, PRIMARY KEY ((%s)%s))"
-                .formatted(quoted(table.table()), String.join(", ", all), partition, rest));
-        TableMetadata there = session.refreshSchema()
-                .getKeyspace(session.getKeyspace().orElseThrow())
-                .flatMap(keyspace -> keyspace.getTable(quoted(table.table())))
-                .orElseThrow();
-        for (Map.Entry<String, String> column : columns.entrySet()) {
-            if (there.getColumn(quoted(column.getKey())).isEmpty()) {
-                session.execute("ALTER TABLE %s ADD %s %s"
-                        .formatted(quoted(table.table()), quoted(column.getKey()), type(column.getValue())));
-            }
-        }
-    }
-
-    private static String type(String duckdb) throws UnpublishableException {
-        return switch (duckdb.replaceFirst("\\(.*", "")) {
-            case "VARCHAR" -> "text";
-            case "BIGINT" -> "bigint";
-            case "INTEGER" -> "int";
-            case "DOUBLE" -> "double";
-            case "DECIMAL" -> "decimal";
-            case "BOOLEAN" -> "boolean";
-            case "DATE" -> "date";
-            case "TIME" -> "time";
-            case "TIMESTAMP", "TIMESTAMP WITH TIME ZONE" -> "timestamp";
-            default ->
-                throw new UnpublishableException("has a column of the type " + duckdb + ", which Cassandra lacks");
-        };
-    }
-
-    private static String quoted(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
     }
 }

@@ -11,6 +11,7 @@ import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.Message;
 import io.landfall.publish.CassandraFiles.PublishedFile;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * {@link CassandraKeys} restores the current rows. It connects when a contract asks for the first table.
  */
 final class CassandraTarget implements Target {
+    static final Message TITLE = Message.text("Cassandra");
+
     /** The most that Cassandra takes: 20 years. */
     private static final long LONGEST_LIFE_SECONDS = 630_720_000;
 
@@ -53,10 +56,15 @@ final class CassandraTarget implements Target {
     }
 
     @Override
-    public boolean wants(Dataset dataset) {
+    public Message title() {
+        return TITLE;
+    }
+
+    @Override
+    public Wanted wants(Dataset dataset) {
         Optional<KeyTable> table = dataset.rules().cassandra();
         if (table.isEmpty()) {
-            return false;
+            return Wanted.NONE;
         }
         String now = table.get()
                 + dataset.rules().last().map(last -> ", last " + last).orElse("")
@@ -71,8 +79,9 @@ final class CassandraTarget implements Target {
             session().execute("DELETE FROM landfall_units WHERE dataset = ?", dataset.name());
             session().execute("DELETE FROM landfall_files WHERE dataset = ?", dataset.name());
             session().execute("INSERT INTO landfall_datasets (dataset, rules) VALUES (?, ?)", dataset.name(), now);
+            return Wanted.ALL;
         }
-        return true;
+        return Wanted.MISSING;
     }
 
     @Override
@@ -85,26 +94,15 @@ final class CassandraTarget implements Target {
     }
 
     @Override
-    public void publish(Dataset of, String unit, List<LedgerEntry> entries, LocalParts parts)
+    public void publish(Dataset of, List<LedgerEntry> entries, LocalParts parts)
             throws IOException, InterruptedException, SQLException {
         KeyTable table = of.rules().cassandra().orElseThrow();
-        write(table, () -> {
+        write(() -> {
             CassandraRows rows = new CassandraRows(session(), table, parts);
             CassandraFiles files = new CassandraFiles(session(), of);
             List<LedgerEntry> now = new ArrayList<>();
             for (LedgerEntry entry : entries) {
-                Optional<PublishedFile> before = files.find(entry.file().fileId());
-                boolean isNewer = before.isEmpty()
-                        || before.get().generation() < entry.file().generation();
-                if (entry.status().decides() && isNewer) {
-                    if (before.isPresent()) {
-                        files.unsettle(before.get().key(), before.get().parts());
-                        rows.remove(
-                                entry.file().fileId(),
-                                before.get().generation(),
-                                before.get().parts());
-                    }
-                    files.unsettle(entry.file().key(), entry.parts(Part.Kind.CURATED));
+                if (removeOlder(entry, files, rows)) {
                     now.add(entry);
                 }
             }
@@ -113,20 +111,51 @@ final class CassandraTarget implements Target {
                     .toList();
             rows.insert(sealed, of.rules().last());
             now.forEach(files::put);
-            session().execute("INSERT INTO landfall_units (dataset, unit) VALUES (?, ?)", of.name(), unit);
         });
     }
 
-    private interface Writes {
-        void run() throws IOException, InterruptedException, SQLException;
+    /** Removes the rows of the generation that an entry supersedes; returns whether the entry is newer than what is there. */
+    private static boolean removeOlder(LedgerEntry entry, CassandraFiles files, CassandraRows rows)
+            throws IOException, InterruptedException, SQLException {
+        Optional<PublishedFile> before = files.find(entry.file().fileId());
+        if (before.isPresent()) {
+            PublishedFile old = before.get();
+            if (old.generation() >= entry.file().generation()) {
+                return false;
+            }
+            files.unsettle(old.key(), old.parts());
+            rows.remove(old.fileId(), old.generation(), old.parts());
+        }
+        files.unsettle(entry.file().key(), entry.parts(Part.Kind.CURATED));
+        return true;
+    }
+
+    /** Without transactions, the rows that were written before the refusal must be removed, too. */
+    @Override
+    public void setAside(Dataset of, LedgerEntry entry, LocalParts parts)
+            throws IOException, InterruptedException, SQLException {
+        write(() -> {
+            CassandraRows rows =
+                    new CassandraRows(session(), of.rules().cassandra().orElseThrow(), parts);
+            CassandraFiles files = new CassandraFiles(session(), of);
+            if (removeOlder(entry, files, rows)) {
+                files.putRefused(entry);
+                rows.remove(entry.file().fileId(), entry.file().generation(), entry.parts(Part.Kind.CURATED));
+            }
+        });
+    }
+
+    @Override
+    public void markPublished(Dataset of, String unit) {
+        session().execute("INSERT INTO landfall_units (dataset, unit) VALUES (?, ?)", of.name(), unit);
     }
 
     /** Distinguishes rows that the table refuses from a Cassandra that is down. */
-    private static void write(KeyTable table, Writes writes) throws IOException, InterruptedException, SQLException {
+    private static void write(Work writes) throws IOException, InterruptedException, SQLException {
         try {
             writes.run();
         } catch (InvalidQueryException | CodecNotFoundException | IllegalArgumentException e) {
-            throw new UnpublishableException("does not fit the table " + table.table() + ": " + e.getMessage());
+            throw UnpublishableException.of(e);
         } catch (DriverException e) {
             throw new IOException("Cassandra does not take rows: " + e.getMessage(), e);
         }
@@ -140,7 +169,7 @@ final class CassandraTarget implements Target {
         SameKey rule = of.rules().sameKey().orElse(new SameKey(table.key(), Kept.LAST));
         Optional<Duration> last = of.rules().last();
         Instant oldest = last.map(Instant.now()::minus).filter(kept::isBefore).orElse(kept);
-        write(table, () -> {
+        write(() -> {
             CassandraFiles files = new CassandraFiles(session(), of);
             Map<String, List<Part>> touched = files.unsettled();
             if (!touched.isEmpty()) {

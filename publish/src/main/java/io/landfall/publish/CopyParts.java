@@ -1,8 +1,11 @@
 package io.landfall.publish;
 
 import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.dataset.TableWidth;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.Message;
 import io.landfall.publish.BinaryCopy.CopiedColumn;
+import io.landfall.publish.RowTables.Place;
 import io.landfall.publish.Target.Dataset;
 import java.io.IOException;
 import java.sql.Connection;
@@ -14,6 +17,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
 
 /** Copies rows of parts into tables: DuckDB reads Parquet, and PostgreSQL takes the rows with {@code COPY}. */
 final class CopyParts {
@@ -28,8 +34,8 @@ final class CopyParts {
             new CopiedColumn("reason", PostgresType.TEXT, "reason"),
             new CopiedColumn("record", PostgresType.TEXT, "raw"));
 
-    /** A character that PostgreSQL keeps in no text. */
-    private static final String NUL = "22021";
+    /** The function of PostgreSQL that finds a row too large. The error's text depends on the server's language. */
+    private static final String FINDS_PAGE = "RelationGetBufferForTuple";
 
     private final LocalParts parts;
     private final Connection postgres;
@@ -70,59 +76,98 @@ final class CopyParts {
         Map<String, String> columns = parts.columns(source);
         String rows = source
                 + " AS part JOIN chosen ON part._file_id = chosen.file_id AND part._generation = chosen.generation";
-        String table = RowTables.name(of.name());
-        List<CopiedColumn> cells = new ArrayList<>(List.of(FILE));
+        if (columns.size() > TableWidth.MAX_COLUMNS) {
+            throw new UnpublishableException(
+                    Message.of("publish.too-many-columns")
+                            .with("columns", columns.size())
+                            .with("max", TableWidth.MAX_COLUMNS),
+                    part);
+        }
         switch (part.kind()) {
             case CURATED -> {
-                cells.add(ROW);
-                cells.addAll(prepare(of, table, columns));
-                if (of.rules().sameKey().isPresent()) {
-                    table = entrance(of, of.rules().sameKey().get(), columns);
-                }
-                if (of.rules().every() > 1) {
-                    rows += " AND (_row - 1) % " + of.rules().every() + " = 0";
-                }
+                int every = of.rules().every();
+                copyGood(of, every > 1 ? rows + " AND (_row - 1) % " + every + " = 0" : rows, columns);
             }
             case TABLE -> {
-                table += "_" + furtherTable(part);
-                cells.addAll(prepare(of, table, columns));
+                String fullName = RowTables.fullName(of.name()) + "_" + furtherTable(part);
+                Place place = new RowTables(postgres).prepare(of.name(), fullName, columns);
+                copyRows(rows, cells(place, columns, FILE), place.table());
             }
             default -> {
-                table = "rejects";
+                List<CopiedColumn> cells = new ArrayList<>(REJECTED);
+                cells.add(FILE);
                 cells.add(new CopiedColumn("dataset", PostgresType.TEXT, "'" + of.name() + "'"));
-                cells.addAll(REJECTED);
+                copyRows(rows, cells, "rejects");
             }
-        }
-        try {
-            BinaryCopy.rows(parts.duckdb(), rows, cells, postgres, table);
-        } catch (SQLException e) {
-            throw NUL.equals(e.getSQLState())
-                    ? new UnpublishableException("has a text with the character NUL, which PostgreSQL does not keep")
-                    : e;
         }
     }
 
-    /** Prepares a table for the columns of a part. They may have any name, also one that the query has beside them. */
-    private List<CopiedColumn> prepare(Dataset of, String table, Map<String, String> columns) throws SQLException {
-        Map<String, String> places = new RowTables(postgres).prepare(of.name(), table, columns);
+    private void copyGood(Dataset of, String rows, Map<String, String> columns) throws IOException, SQLException {
+        if (of.rules().sameKey().isPresent()) {
+            copyKeyed(of.name(), of.rules().sameKey().get(), rows, columns);
+        } else {
+            Place place = new RowTables(postgres).prepare(of.name(), RowTables.fullName(of.name()), columns);
+            copyRows(rows, cells(place, columns, FILE, ROW), place.table());
+        }
+    }
+
+    /** Rows enter the second table first if there is one row for each key. */
+    private void copyKeyed(String dataset, SameKey rule, String rows, Map<String, String> columns)
+            throws IOException, SQLException {
+        RowTables tables = new RowTables(postgres);
+        KeyedRows keyed = new KeyedRows(postgres, dataset);
+        Optional<String> keyBefore = keyed.key(rule).map(TableKey::values);
+        Place place = tables.prepare(dataset, RowTables.fullName(dataset), columns);
+        if (keyed.hasWaiting()) {
+            tables.addMissing(keyed.waitingTable(), place.columns());
+        }
+        if (!keyed.hasWaiting() || !keyed.key(rule).map(TableKey::values).equals(keyBefore)) {
+            keyed.follow(Optional.of(rule));
+        }
+        List<CopiedColumn> cells = cells(place, columns, FILE, ROW);
+        if (!keyed.hasWaiting()) { // no file has the key yet
+            copyRows(rows, cells, place.table());
+        } else if (keyed.limitsKeyLength() && keyBytes(rule, rows, columns) > TableKey.MAX_KEY_BYTES) {
+            keyed.follow(Optional.empty()); // the indexes are chosen again, with these rows
+            copyRows(rows, cells, place.table());
+            keyed.follow(Optional.of(rule));
+        } else {
+            copyRows(rows, cells, keyed.waitingTable());
+        }
+    }
+
+    /** The longest texts of the key's columns together. */
+    private int keyBytes(SameKey rule, String rows, Map<String, String> columns) throws IOException, SQLException {
+        String sum = rule.columns().stream()
+                .filter(name -> "VARCHAR".equals(columns.get(name)))
+                .map(name ->
+                        "coalesce(max(strlen(replace(part." + RowTables.quoted(name) + ", chr(0), chr(65533)))), 0)")
+                .collect(Collectors.joining(" + "));
+        return sum.isEmpty()
+                ? 0
+                : new Queries(parts.duckdb())
+                        .numbers("SELECT " + sum + " FROM " + rows)
+                        .get(0);
+    }
+
+    /** The columns of a part may have any name, also one that the query has beside them. */
+    private static List<CopiedColumn> cells(Place place, Map<String, String> columns, CopiedColumn... own) {
         List<CopiedColumn> cells = new ArrayList<>();
         columns.forEach((name, type) -> cells.add(new CopiedColumn(
-                places.getOrDefault(name, name), PostgresType.of(type), "part." + RowTables.quoted(name))));
+                place.columns().get(cells.size()).name(), PostgresType.of(type), "part." + RowTables.quoted(name))));
+        cells.addAll(List.of(own));
         return cells;
     }
 
-    /** Where rows enter first if there is one row for each key. */
-    private String entrance(Dataset of, SameKey rule, Map<String, String> columns) throws SQLException {
-        KeyedRows rows = new KeyedRows(postgres, of.name());
-        if (!rows.hasWaiting()) {
-            rows.follow(Optional.of(rule));
+    private void copyRows(String rows, List<CopiedColumn> cells, String table) throws IOException, SQLException {
+        try {
+            BinaryCopy.rows(parts.duckdb(), rows, cells, postgres, table);
+        } catch (PSQLException e) {
+            ServerErrorMessage error = e.getServerErrorMessage();
+            throw error != null && FINDS_PAGE.equals(error.getRoutine())
+                    ? new UnpublishableException(Message.of("publish.row-too-large"), e)
+                    : e;
         }
-        if (!rows.hasWaiting()) {
-            return RowTables.name(of.name()); // no file has the key yet
-        }
-        String table = KeyedRows.waiting(of.name());
-        new RowTables(postgres).prepare(of.name(), table, columns);
-        return table;
     }
 
     /** The name of a further table stands in the name of its part. */

@@ -8,6 +8,7 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
+import io.landfall.contract.message.Message;
 import io.landfall.publish.table.RowsWorkbook;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -39,6 +39,8 @@ import org.slf4j.LoggerFactory;
  * contract asks for them. An index in it says what there is; without the index everything is written again.
  */
 final class FolderTarget implements Target {
+    static final Message TITLE = Message.of("publish.outbox");
+
     /** Name of the folder. */
     static final String ROWS = "rows";
 
@@ -50,8 +52,6 @@ final class FolderTarget implements Target {
     private static final Duration BETWEEN_MONTHS = Duration.ofMinutes(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(FolderTarget.class);
-    private static final Pattern PACKED = Pattern.compile("\\.(gz|zst|bz2|zip)$");
-    private static final Pattern ENDING = Pattern.compile("\\.[^./]*$");
 
     private final Path outbox;
     private final String language;
@@ -170,7 +170,12 @@ final class FolderTarget implements Target {
     }
 
     @Override
-    public boolean wants(Dataset dataset) throws IOException {
+    public Message title() {
+        return TITLE;
+    }
+
+    @Override
+    public Wanted wants(Dataset dataset) throws IOException, SQLException {
         Path file = folder(dataset.name()).resolve(INDEX);
         PublishRules rules = dataset.rules();
         boolean isThere = Files.exists(file);
@@ -178,7 +183,7 @@ final class FolderTarget implements Target {
             forget(dataset.name());
         }
         if (rules.files().isEmpty() && !isThere) {
-            return false;
+            return Wanted.NONE;
         }
         Index before = open.get(dataset.name());
         Index index = before != null ? before : read(dataset.name(), file).orElse(new Index(rules));
@@ -190,8 +195,11 @@ final class FolderTarget implements Target {
             forget(dataset.name());
             index = new Index(rules);
         }
-        open.put(dataset.name(), index);
-        return !rules.files().isEmpty();
+        boolean isNew = open.put(dataset.name(), index) == null;
+        if (rules.files().isEmpty()) {
+            return Wanted.NONE;
+        }
+        return isNew ? Wanted.ALL : Wanted.MISSING;
     }
 
     @Override
@@ -200,14 +208,13 @@ final class FolderTarget implements Target {
     }
 
     @Override
-    public void publish(Dataset dataset, String unit, List<LedgerEntry> entries, LocalParts parts)
+    public void publish(Dataset dataset, List<LedgerEntry> entries, LocalParts parts)
             throws IOException, InterruptedException, SQLException {
         Index index = open(dataset.name());
         for (LedgerEntry entry : entries) {
             String id = entry.file().fileId();
             Output before = index.files().get(id);
-            if (entry.status().decides()
-                    && (before == null || before.generation() < entry.file().generation())) {
+            if (before == null || before.generation() < entry.file().generation()) {
                 Optional<Output> older = Optional.ofNullable(before);
                 Output output = index.month().isPresent()
                         ? inMonths(dataset, older, entry, parts)
@@ -215,7 +222,38 @@ final class FolderTarget implements Target {
                 index.files().put(id, output);
             }
         }
-        index.units().add(unit);
+    }
+
+    /** The file is listed without rows, so that its generation can come again and older ones can't. */
+    @Override
+    public void setAside(Dataset dataset, LedgerEntry entry, LocalParts parts) throws IOException, SQLException {
+        Index index = open(dataset.name());
+        FileRef file = entry.file();
+        Optional<Output> before = Optional.ofNullable(index.files().get(file.fileId()));
+        if (before.isPresent() && before.get().generation() >= file.generation()) {
+            return;
+        }
+        String name = before.map(Output::name).orElseGet(() -> freeName(index, file));
+        index.files()
+                .put(
+                        file.fileId(),
+                        new Output(
+                                file.generation() - 1,
+                                entry.sealedAt(),
+                                Optional.of(entry.modified()),
+                                name,
+                                Set.of(),
+                                Optional.empty()));
+        if (index.month().isPresent()) {
+            before.ifPresent(output -> monthly(dataset).changed(output.months()));
+        } else {
+            remove(dataset.name(), name);
+        }
+    }
+
+    @Override
+    public void markPublished(Dataset dataset, String unit) {
+        open(dataset.name()).units().add(unit);
     }
 
     private Output asFile(Dataset dataset, Optional<Output> before, LedgerEntry entry, LocalParts parts)
@@ -279,28 +317,16 @@ final class FolderTarget implements Target {
         written.put(folder, Instant.now());
     }
 
-    /** {@code 2026/may.csv.gz} becomes {@code 2026/may}, unless another file has that name. */
-    private static String freeName(Index index, FileRef file) {
-        String name = file.name();
-        String stem = ENDING.matcher(PACKED.matcher(name).replaceFirst("")).replaceFirst("");
-        return Stream.of(stem, name)
-                .filter(free -> !free.isEmpty() && !free.endsWith("/"))
-                .filter(free -> index.files().values().stream()
-                        .noneMatch(output -> output.name().equalsIgnoreCase(free)))
-                .findFirst()
-                .orElse(name + "-" + file.fileId());
-    }
-
-    private Path place(String dataset, String name, Kind kind) throws IOException {
-        Path folder = folder(dataset);
-        Path place = folder.resolve(name + kind.suffix()).normalize();
-        if (!place.startsWith(folder)) {
-            throw new IOException(name + " is not below " + folder);
-        }
-        return place;
+    private String freeName(Index index, FileRef file) {
+        return new RowsFolder(folder(file.dataset()))
+                .freeName(
+                        file,
+                        name -> index.files().values().stream()
+                                .anyMatch(output -> output.name().equalsIgnoreCase(name)));
     }
 
     private void write(Dataset dataset, String name, RowsFile rows) throws IOException, SQLException {
+        RowsFolder folder = new RowsFolder(folder(dataset.name()));
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         for (Kind kind : dataset.rules().files()) {
             boolean isTooLong = kind == Kind.XLSX && rows.count() > RowsWorkbook.MOST_ROWS;
@@ -308,24 +334,19 @@ final class FolderTarget implements Target {
         }
         for (Kind kind : Kind.values()) {
             if (!kinds.contains(kind)) { // a version before may have been longer or shorter
-                Files.deleteIfExists(place(dataset.name(), name, kind));
+                folder.delete(name, kind);
             }
         }
         for (Kind kind : kinds) {
-            Path place = place(dataset.name(), name, kind);
-            Files.createDirectories(place.getParent());
-            // written as a whole first, since a cloud folder takes files from their beginning to their end
             Path made = rows.write(kind, dataset.rules().exactCsv());
-            Path part = place.resolveSibling("." + place.getFileName() + ".part");
-            Files.copy(made, part, StandardCopyOption.REPLACE_EXISTING);
-            Files.move(part, place, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            folder.put(name, kind, made);
             Files.delete(made);
         }
     }
 
-    private void remove(String dataset, String name) throws IOException {
+    private void remove(String dataset, String name) throws IOException, SQLException {
         for (Kind kind : Kind.values()) {
-            Files.deleteIfExists(place(dataset, name, kind));
+            new RowsFolder(folder(dataset)).delete(name, kind);
         }
     }
 
@@ -343,8 +364,13 @@ final class FolderTarget implements Target {
                 index.files().remove(file.getKey());
             }
         }
-        writeMonths(dataset, parts);
         Path file = Files.createDirectories(folder(dataset.name())).resolve(INDEX);
+        if (hasOutdatedMonths(dataset) && !Files.exists(file)) {
+            // Without an index, a month that fails would have all others written again in each round.
+            Files.write(file, Json.bytes(new Index(dataset.rules())));
+            written.remove(file);
+        }
+        writeMonths(dataset, parts);
         if (hasOutdatedMonths(dataset)) {
             return; // the index would say that they are written
         }

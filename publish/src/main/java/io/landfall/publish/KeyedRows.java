@@ -8,7 +8,6 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -25,20 +24,21 @@ final class KeyedRows {
 
     private final Connection connection;
     private final String dataset;
+    private final String table;
     private final String shown;
     private final String waiting;
 
     /** The rows of a dataset. */
-    KeyedRows(Connection connection, String dataset) {
+    KeyedRows(Connection connection, String dataset) throws SQLException {
         this.connection = connection;
         this.dataset = dataset;
-        this.shown = "landfall." + RowTables.quoted(RowTables.name(dataset));
-        this.waiting = "landfall." + RowTables.quoted(waiting(dataset));
+        this.table = new RowTables(connection).name(dataset, RowTables.fullName(dataset));
+        this.shown = "landfall." + RowTables.quoted(table);
+        this.waiting = "landfall." + RowTables.quoted(waitingTable());
     }
 
-    /** Where rows of a dataset enter, if it has one row for each key. */
-    static String waiting(String dataset) {
-        String table = RowTables.name(dataset);
+    /** Where rows of the dataset enter, if it has one row for each key. */
+    String waitingTable() {
         return (table.length() <= LONGEST
                         ? table
                         : table.substring(0, LONGEST - 9) + "$" + Integer.toHexString(table.hashCode()))
@@ -55,43 +55,63 @@ final class KeyedRows {
 
     /** Whether the second table is there. */
     boolean hasWaiting() throws SQLException {
-        return new RowTables(connection).of(dataset).contains(waiting(dataset));
+        return new RowTables(connection).of(dataset).contains(waitingTable());
+    }
+
+    private String index() {
+        return RowTables.quoted(waitingTable() + "$");
+    }
+
+    /** Whether the key has a B-tree, which takes no long values. */
+    boolean limitsKeyLength() throws SQLException {
+        return new Queries(connection)
+                .texts(
+                        "SELECT amname FROM pg_class JOIN pg_am ON pg_am.oid = relam WHERE pg_class.oid = to_regclass(?)",
+                        "landfall." + index())
+                .contains("btree");
+    }
+
+    /** The key in the columns that the table has now. */
+    Optional<TableKey> key(SameKey rule) throws SQLException {
+        return TableKey.of(rule.columns(), new TableColumns(new RowTables(connection).columns(table)));
     }
 
     /** Brings the tables into the form that the contract asks for, as far as they have the columns of the key. */
     void follow(Optional<SameKey> rule) throws SQLException {
         if (hasWaiting()) {
             execute(
-                    "DROP INDEX landfall." + RowTables.quoted(waiting(dataset) + "$"),
+                    "DROP INDEX IF EXISTS landfall." + index(),
                     "INSERT INTO " + shown + " SELECT * FROM " + waiting,
                     "DROP TABLE " + waiting,
-                    "DELETE FROM landfall.tables WHERE name = '" + waiting(dataset) + "'",
+                    "DELETE FROM landfall.tables WHERE name = '" + waitingTable() + "'",
                     "DELETE FROM landfall.rejects WHERE rule = 'sameKey' AND dataset = '" + dataset + "'");
         }
-        if (rule.isPresent()
-                && new RowTables(connection)
-                        .columns(RowTables.name(dataset))
-                        .keySet()
-                        .containsAll(rule.get().columns())) {
-            String key = names(rule.get().columns());
+        Optional<TableKey> key = rule.isPresent() ? key(rule.get()) : Optional.empty();
+        if (key.isPresent()) {
             execute(
                     "CREATE TABLE " + waiting + " (LIKE " + shown + ")",
-                    "CREATE INDEX ON " + waiting + " (" + key + ")",
                     "CREATE INDEX ON " + waiting + " USING brin (_file) WITH (pages_per_range = 16)",
-                    "INSERT INTO landfall.tables VALUES ('" + waiting(dataset) + "', '" + dataset + "')",
+                    "INSERT INTO landfall.tables VALUES ('" + waitingTable() + "', '" + dataset + "')",
                     "INSERT INTO " + waiting + " SELECT * FROM " + shown,
                     "DELETE FROM " + shown);
-            new Readers(connection).allow(dataset, waiting(dataset));
-            settle(rule.get(), "SELECT " + key + " FROM " + waiting);
-            execute("CREATE UNIQUE INDEX " + RowTables.quoted(waiting(dataset) + "$") + " ON " + shown + " (" + key
-                    + ")");
+            new Readers(connection).allow(dataset, waitingTable());
+            Optional<TableKey.Index> index = key.get().index(new Queries(connection), waiting);
+            settle(rule.get(), key.get(), keysOf(key.get(), waiting, "true"));
+            if (index.isPresent()) {
+                String kind = index.get().canBeUnique() ? "UNIQUE INDEX " : "INDEX ";
+                execute(
+                        "CREATE INDEX ON " + waiting + " " + index.get().definition(),
+                        "CREATE " + kind + index() + " ON " + shown + " "
+                                + index.get().definition());
+            }
         }
     }
 
     /** Shows the right rows after those of some files have entered. */
     void entered(Optional<SameKey> rule, Collection<Integer> files) throws SQLException {
         if (rule.isPresent() && !files.isEmpty() && hasWaiting()) {
-            settle(rule.get(), "SELECT " + names(rule.get().columns()) + " FROM " + waiting + " WHERE " + isOf(files));
+            TableKey key = key(rule.get()).orElseThrow();
+            settle(rule.get(), key, keysOf(key, waiting, isOf(files)));
         }
     }
 
@@ -100,10 +120,10 @@ final class KeyedRows {
         if (rule.isEmpty() || files.isEmpty() || !hasWaiting()) {
             return;
         }
-        execute("CREATE TEMP TABLE left_keys ON COMMIT DROP AS SELECT "
-                + names(rule.get().columns()) + " FROM " + shown + " WHERE " + isOf(files));
+        TableKey key = key(rule.get()).orElseThrow();
+        execute("CREATE TEMP TABLE left_keys ON COMMIT DROP AS " + keysOf(key, shown, isOf(files)));
         execute("DELETE FROM " + shown + " WHERE " + isOf(files), "DELETE FROM " + waiting + " WHERE " + isOf(files));
-        settle(rule.get(), "SELECT * FROM left_keys");
+        settle(rule.get(), key, "SELECT * FROM left_keys");
         execute("DROP TABLE left_keys");
     }
 
@@ -111,52 +131,42 @@ final class KeyedRows {
         return "_file IN (" + files.stream().map(String::valueOf).collect(Collectors.joining(", ")) + ")";
     }
 
-    private static String names(List<String> columns) {
-        return columns.stream().map(RowTables::quoted).collect(Collectors.joining(", "));
+    private static String keysOf(TableKey key, String table, String condition) {
+        return "SELECT " + key.selected() + " FROM " + table + " AS row WHERE " + condition;
     }
 
     /** Chooses again among all rows that have one of these keys. Rows without a key, from older contracts, are all shown. */
-    private void settle(SameKey rule, String keys) throws SQLException {
+    private void settle(SameKey rule, TableKey key, String keys) throws SQLException {
         String order = new KeyRule(rule).precedence("file.modified_at", "file.name COLLATE \"C\"", "row._row");
-        String key = each(rule, "row.%s", ", ");
         execute(
                 "CREATE TEMP TABLE touched ON COMMIT DROP AS SELECT DISTINCT * FROM (" + keys + ") AS keys",
                 "ANALYZE touched",
-                "WITH moved AS (DELETE FROM " + shown + " AS row USING touched WHERE " + isTouched(rule)
+                "WITH moved AS (DELETE FROM " + shown + " AS row USING touched WHERE " + key.matches("touched")
                         + " RETURNING row.*) INSERT INTO " + waiting + " SELECT * FROM moved",
-                "WITH best AS (SELECT DISTINCT ON (" + key + ") row.ctid AS _place FROM " + waiting
-                        + " AS row JOIN touched ON " + isTouched(rule)
-                        + " JOIN landfall.files AS file ON file._file = row._file ORDER BY " + key
+                "WITH best AS (SELECT DISTINCT ON (" + key.values() + ") row.ctid AS _place FROM " + waiting
+                        + " AS row JOIN touched ON " + key.matches("touched")
+                        + " JOIN landfall.files AS file ON file._file = row._file ORDER BY " + key.values()
                         + ", " + order + "),"
                         + " moved AS (DELETE FROM " + waiting + " AS row USING best WHERE row.ctid = best._place"
                         + " RETURNING row.*) INSERT INTO " + shown + " SELECT * FROM moved",
-                "WITH moved AS (DELETE FROM " + waiting + " AS row WHERE " + each(rule, "row.%s IS NULL", " OR ")
+                "WITH moved AS (DELETE FROM " + waiting + " AS row WHERE " + key.isIncomplete()
                         + " RETURNING row.*) INSERT INTO " + shown + " SELECT * FROM moved");
         if (rule.kept() == Kept.REJECT) {
-            reject(rule);
+            reject(rule, key);
         }
         execute("DROP TABLE touched");
     }
 
-    private static String each(SameKey rule, String term, String between) {
-        return rule.columns().stream()
-                .map(column -> term.replace("%s", RowTables.quoted(column)))
-                .collect(Collectors.joining(between));
-    }
-
-    private static String isTouched(SameKey rule) {
-        return each(rule, "row.%s = touched.%s", " AND ");
-    }
-
-    private void reject(SameKey rule) throws SQLException {
-        execute("DELETE FROM landfall.rejects AS rejected USING " + shown + " AS row JOIN touched ON " + isTouched(rule)
+    private void reject(SameKey rule, TableKey key) throws SQLException {
+        execute("DELETE FROM landfall.rejects AS rejected USING " + shown + " AS row JOIN touched ON "
+                + key.matches("touched")
                 + " WHERE rejected.rule = 'sameKey' AND rejected.dataset = '" + dataset
                 + "' AND rejected._file = row._file AND rejected._row = row._row");
         try (PreparedStatement insert = connection.prepareStatement(
                 "INSERT INTO landfall.rejects SELECT ?, row._file, row._row, NULL, ?, 'sameKey', concat_ws(', ', "
-                        + each(rule, "row.%s", ", ") + "), ?, NULL FROM "
+                        + key.values() + "), ?, NULL FROM "
                         + waiting
-                        + " AS row JOIN touched ON " + isTouched(rule)
+                        + " AS row JOIN touched ON " + key.matches("touched")
                         + " WHERE NOT EXISTS (SELECT FROM landfall.rejects AS rejected WHERE rejected._file = row._file"
                         + " AND rejected._row = row._row AND rejected.rule = 'sameKey')")) {
             insert.setString(1, dataset);

@@ -1,12 +1,16 @@
 package io.landfall.publish;
 
 import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Locale;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,24 +18,25 @@ import org.slf4j.LoggerFactory;
 final class LagNotes implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LagNotes.class);
     private static final long PAUSE_MILLIS = 10_000;
-    private static final double NORMAL_SECONDS = 120;
+    private static final String NOTE = "targets.json";
+
+    /** Leaves room in an event for the names of all other datasets. */
+    private static final int MAX_DETAILS_LENGTH = 1_200;
 
     private final WebHdfs hdfs;
-    private final Map<String, TargetLoop> loops;
+    private final Map<Message, TargetLoop> loops;
 
     /** Watches the loops, by what people call their targets. */
-    LagNotes(WebHdfs hdfs, Map<String, TargetLoop> loops) {
+    LagNotes(WebHdfs hdfs, Map<Message, TargetLoop> loops) {
         this.hdfs = hdfs;
-        this.loops = Map.copyOf(loops);
+        this.loops = new LinkedHashMap<>(loops);
     }
 
     @Override
     public void run() {
         try {
             while (true) {
-                for (Map.Entry<String, TargetLoop> loop : loops.entrySet()) {
-                    note(loop.getKey(), loop.getValue());
-                }
+                update();
                 Thread.sleep(PAUSE_MILLIS);
             }
         } catch (InterruptedException e) {
@@ -39,25 +44,52 @@ final class LagNotes implements Runnable {
         }
     }
 
-    private void note(String target, TargetLoop loop) throws InterruptedException {
-        String note = Layout.UNPUBLISHED + "/" + target.toLowerCase(Locale.ROOT).replace(' ', '-');
+    private void update() throws InterruptedException {
+        List<Message> problems = new ArrayList<>();
+        for (Map.Entry<Message, TargetLoop> each : loops.entrySet()) {
+            TargetLoop loop = each.getValue();
+            if (loop.isLate()) {
+                problems.add(
+                        loop.obstacle().isEmpty()
+                                ? Message.of("publish.slow").with("target", each.getKey())
+                                : Message.of("publish.waits")
+                                        .with("target", each.getKey())
+                                        .with("error", loop.obstacle()));
+            } else if (!loop.wasComplete()) {
+                return; // after a start, the last note holds until all targets were tried
+            }
+            problems.addAll(loop.problems());
+        }
         try {
-            Optional<Map.Entry<String, String>> refused =
-                    loop.refused().entrySet().stream().min(Map.Entry.comparingByKey());
-            if (refused.isPresent()) {
-                String text = "The rows of " + refused.get().getKey() + " are not in " + target + ": "
-                        + refused.get().getValue() + ".";
-                hdfs.replace(note, text.getBytes(StandardCharsets.UTF_8));
-            } else if (loop.lagSeconds() > NORMAL_SECONDS) {
-                String text = loop.obstacle().isEmpty()
-                        ? target + " is being filled; the newest rows are not there yet."
-                        : target + " gets no new rows: " + loop.obstacle() + ".";
-                hdfs.replace(note, text.getBytes(StandardCharsets.UTF_8));
-            } else if (loop.wasComplete() && hdfs.modified(note).isPresent()) {
-                hdfs.delete(note);
+            if (!problems.isEmpty()) {
+                hdfs.replace(Layout.UNPUBLISHED + "/" + NOTE, Json.bytes(note(problems)));
+            }
+            for (WebHdfs.Entry note : hdfs.list(Layout.UNPUBLISHED)) {
+                if (problems.isEmpty() || !note.name().equals(NOTE)) {
+                    hdfs.delete(Layout.UNPUBLISHED + "/" + note.name());
+                }
             }
         } catch (IOException e) {
             LOG.debug("HDFS does not answer", e); // then others report that
         }
+    }
+
+    /** One line for each problem, as far as they fit; a last line names the datasets of the others. */
+    static Message note(List<Message> problems) {
+        List<Message> lines = new ArrayList<>();
+        Set<String> others = new TreeSet<>();
+        int length = 0;
+        for (Message problem : problems) {
+            length += problem.english().length();
+            if (length > MAX_DETAILS_LENGTH && problem.values().get("dataset") instanceof String dataset) {
+                others.add(dataset);
+            } else {
+                lines.add(problem);
+            }
+        }
+        if (!others.isEmpty()) {
+            lines.add(Message.of("publish.more-datasets").with("datasets", others));
+        }
+        return Message.of("publish.notes").with("notes", lines);
     }
 }

@@ -2,6 +2,7 @@ package io.landfall.publish;
 
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,19 +12,24 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Parts that are copied from HDFS for a moment, and a DuckDB that reads them. It takes no place before it is used. */
 final class LocalParts implements AutoCloseable {
+    private static final String FOLDER_PREFIX = "landfall-publish-";
+
     private final WebHdfs hdfs;
-    private final List<Path> copies = new ArrayList<>();
+    private final Map<String, Path> copies = new HashMap<>();
     private @Nullable Path folder;
     private @Nullable Connection duckdb;
     private int copied;
@@ -35,7 +41,7 @@ final class LocalParts implements AutoCloseable {
 
     private Path folder() throws IOException {
         if (folder == null) {
-            folder = Files.createTempDirectory("landfall-publish-");
+            folder = Files.createTempDirectory(FOLDER_PREFIX);
         }
         return folder;
     }
@@ -58,27 +64,44 @@ final class LocalParts implements AutoCloseable {
         return folder().resolve(name);
     }
 
+    /** An error without the paths of copies, which mean nothing to people and differ each time. */
+    static String withoutPaths(String error) {
+        return error.replaceAll("/[\\w./-]{0,200}" + FOLDER_PREFIX + "[\\w./]+", "…");
+    }
+
     /** Whether HDFS still has a part. */
     boolean isThere(Part part) throws IOException, InterruptedException {
         return hdfs.modified(part.path()).isPresent();
     }
 
     /** Copies parts, each once; returns how their rows stand behind {@code FROM}. */
-    String rows(List<Part> parts) throws IOException, InterruptedException {
-        List<Path> files = new ArrayList<>();
-        for (String path : parts.stream().map(Part::path).distinct().toList()) {
-            Path copy = folder().resolve(copied++ + ".parquet"); // DuckDB remembers what a file of a name holds
-            copies.add(copy);
-            hdfs.download(path, copy);
-            files.add(copy);
+    String rows(List<Part> parts) throws IOException, InterruptedException, UnpublishableException {
+        Set<Path> files = new LinkedHashSet<>();
+        for (Part part : parts) {
+            Path copy = copies.get(part.path());
+            files.add(copy == null ? download(part) : copy);
         }
         String names = files.stream().map(file -> "'" + file + "'").collect(Collectors.joining(", "));
         return "read_parquet([" + names + "], union_by_name = true)";
     }
 
+    private Path download(Part part) throws IOException, InterruptedException, UnpublishableException {
+        Path copy = folder().resolve(copied++ + ".parquet"); // DuckDB remembers what a file of a name holds
+        try {
+            hdfs.download(part.path(), copy);
+        } catch (IOException e) {
+            if (isThere(part)) {
+                throw e;
+            }
+            throw new UnpublishableException(Message.of("publish.part-missing"), part);
+        }
+        copies.put(part.path(), copy);
+        return copy;
+    }
+
     /** Deletes the copies. */
     void forget() throws IOException {
-        for (Path copy : copies) {
+        for (Path copy : copies.values()) {
             Files.deleteIfExists(copy);
         }
         copies.clear();
@@ -96,6 +119,16 @@ final class LocalParts implements AutoCloseable {
             }
         }
         return columns;
+    }
+
+    /** A select list for reading columns as Java objects, whose day ends before 24:00. */
+    static String forJava(Collection<String> names, Map<String, String> types) {
+        String time = "if(%1$s = TIME '24:00:00', TIME '23:59:59.999999', %1$s) AS %1$s";
+        return names.stream()
+                .map(name -> "TIME".equals(types.get(name))
+                        ? time.formatted(RowTables.quoted(name))
+                        : RowTables.quoted(name))
+                .collect(Collectors.joining(", "));
     }
 
     @Override

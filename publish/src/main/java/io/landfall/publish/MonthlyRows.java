@@ -49,21 +49,29 @@ final class MonthlyRows {
         return !outdated.isEmpty();
     }
 
-    /** Writes the outdated months, given all files of the dataset. */
+    /** Writes the outdated months, given all files of the dataset. A month that fails stays outdated, and delays no other. */
     void update(List<Input> files, LocalParts parts, Writer writer)
             throws IOException, InterruptedException, SQLException {
         List<Input> sorted =
                 files.stream().sorted(Comparator.comparing(Input::order)).toList();
         Optional<ReplacedRows> replaced =
                 sameKey.isPresent() ? replaced(sameKey.get(), sorted, parts) : Optional.empty();
+        Optional<UnpublishableException> refusal = Optional.empty();
         for (String month : List.copyOf(outdated)) {
-            List<RowsFile.Source> sources = sources(sorted, Set.of(month));
-            Optional<RowsFile> rows = sources.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(new RowsFile(language, parts, sources, dateColumn, month, replaced));
-            writer.write(month, rows.isPresent() && rows.get().isEmpty() ? Optional.empty() : rows);
+            try {
+                List<RowsFile.Source> sources = sources(sorted, Set.of(month));
+                Optional<RowsFile> rows = sources.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new RowsFile(language, parts, sources, dateColumn, month, replaced));
+                writer.write(month, rows.isPresent() && rows.get().isEmpty() ? Optional.empty() : rows);
+                outdated.remove(month);
+            } catch (SQLException e) {
+                refusal = refusal.or(() -> Optional.of(UnpublishableException.of(e)));
+            }
             parts.forget();
-            outdated.remove(month);
+        }
+        if (refusal.isPresent()) {
+            throw refusal.get();
         }
     }
 

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.PublishRules;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -29,17 +30,21 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The tables in PostgreSQL. Each unit of work enters them in one transaction, in which the rows that it supersedes leave. */
+/** The tables in PostgreSQL. Files enter them in one transaction, in which the rows that they supersede leave. */
 final class PostgresTarget implements Target {
+    static final Message TITLE = Message.text("PostgreSQL");
+
     /** Key of the lock that keeps a second publisher out; the letters "publish". */
     private static final long PUBLISHER = 0x7075626c697368L;
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresTarget.class);
 
     private final Connection connection;
+    private final Queries queries;
 
     private PostgresTarget(Connection connection) {
         this.connection = connection;
+        this.queries = new Queries(connection);
     }
 
     /**
@@ -83,6 +88,11 @@ final class PostgresTarget implements Target {
         }
         statement.execute(script);
         statement.execute("COMMENT ON SCHEMA landfall IS '" + version + "'");
+        try (ResultSet missing = statement.executeQuery("SELECT WHERE to_regclass('landfall._columns') IS NULL")) {
+            if (missing.next()) {
+                statement.execute(script("names.sql"));
+            }
+        }
     }
 
     static String script(String name) throws IOException {
@@ -92,37 +102,44 @@ final class PostgresTarget implements Target {
     }
 
     @Override
-    public boolean wants(Dataset dataset) throws IOException, InterruptedException, SQLException {
-        inTransaction(() -> {
-            String now = text(dataset.rules());
-            String before = text(PublishRules.DEFAULT);
-            try (PreparedStatement select =
-                    connection.prepareStatement("SELECT rules FROM landfall.datasets WHERE dataset = ?")) {
-                select.setString(1, dataset.name());
-                try (ResultSet rows = select.executeQuery()) {
-                    before = rows.next() ? rows.getString(1) : before;
-                }
-            }
-            if (!now.equals(before)) {
-                new KeyedRows(connection, dataset.name()).follow(dataset.rules().sameKey());
-                if (dataset.rules().database()) {
-                    // the current version of each file counts as newer than what is there, and older ones do not
-                    update("UPDATE landfall.files SET generation = generation - 1 WHERE dataset = ?", dataset.name());
-                } else {
-                    removeRows(
-                            dataset,
-                            numbers("DELETE FROM landfall.files WHERE dataset = ? RETURNING _file", dataset.name()));
-                    new RowTables(connection).drop(dataset.name());
-                }
-                update("DELETE FROM landfall.published WHERE dataset = ?", dataset.name());
-                update(
-                        "INSERT INTO landfall.datasets VALUES (?, ?)"
-                                + " ON CONFLICT (dataset) DO UPDATE SET rules = EXCLUDED.rules",
-                        dataset.name(),
-                        now);
-            }
-        });
-        return dataset.rules().database();
+    public Message title() {
+        return TITLE;
+    }
+
+    @Override
+    public Wanted wants(Dataset dataset) throws IOException, InterruptedException, SQLException {
+        String before = select("SELECT rules FROM landfall.datasets WHERE dataset = ?", dataset.name()).stream()
+                .findAny()
+                .orElse(text(PublishRules.DEFAULT));
+        boolean hasChanged = !before.equals(text(dataset.rules()));
+        if (hasChanged) {
+            inTransaction(() -> followRules(dataset));
+        }
+        if (!dataset.rules().database()) {
+            return Wanted.NONE;
+        }
+        return hasChanged ? Wanted.ALL : Wanted.MISSING;
+    }
+
+    private void followRules(Dataset dataset) throws SQLException {
+        new KeyedRows(connection, dataset.name()).follow(dataset.rules().sameKey());
+        if (dataset.rules().database()) {
+            // the current version of each file counts as newer than what is there, and older ones do not
+            queries.update(
+                    "UPDATE landfall.files SET generation = generation - 1 WHERE dataset = ? AND status <> 'unpublished'",
+                    dataset.name());
+        } else {
+            removeRows(
+                    dataset,
+                    queries.numbers("DELETE FROM landfall.files WHERE dataset = ? RETURNING _file", dataset.name()));
+            new RowTables(connection).drop(dataset.name());
+        }
+        queries.update("DELETE FROM landfall.published WHERE dataset = ?", dataset.name());
+        queries.update(
+                "INSERT INTO landfall.datasets VALUES (?, ?)"
+                        + " ON CONFLICT (dataset) DO UPDATE SET rules = EXCLUDED.rules",
+                dataset.name(),
+                text(dataset.rules()));
     }
 
     private static String text(PublishRules rules) {
@@ -133,34 +150,15 @@ final class PostgresTarget implements Target {
                 : "none";
     }
 
-    private void update(String sql, String... values) throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                update.setString(i + 1, values[i]);
-            }
-            update.execute();
-        }
-    }
-
     @Override
-    public Set<String> published(String dataset) throws SQLException {
-        Set<String> units = new HashSet<>();
-        try (PreparedStatement select =
-                connection.prepareStatement("SELECT unit FROM landfall.published WHERE dataset = ?")) {
-            select.setString(1, dataset);
-            try (ResultSet rows = select.executeQuery()) {
-                while (rows.next()) {
-                    units.add(rows.getString(1));
-                }
-            }
-        }
-        connection.commit();
-        return units;
+    public Set<String> published(String dataset) throws IOException, InterruptedException, SQLException {
+        return select("SELECT unit FROM landfall.published WHERE dataset = ?", dataset);
     }
 
-    /** Work that is kept together or not at all. */
-    private interface Work {
-        void run() throws IOException, InterruptedException, SQLException;
+    private Set<String> select(String sql, String dataset) throws IOException, InterruptedException, SQLException {
+        Set<String> values = new HashSet<>();
+        inTransaction(() -> values.addAll(queries.texts(sql, dataset)));
+        return values;
     }
 
     private void inTransaction(Work work) throws IOException, InterruptedException, SQLException {
@@ -181,44 +179,70 @@ final class PostgresTarget implements Target {
     }
 
     @Override
-    public void publish(Dataset of, String unit, List<LedgerEntry> entries, LocalParts parts)
+    public void publish(Dataset of, List<LedgerEntry> entries, LocalParts parts)
             throws IOException, InterruptedException, SQLException {
-        String dataset = of.name();
         inTransaction(() -> {
-            Map<String, LedgerEntry> now = newer(
-                    dataset,
-                    entries.stream()
-                            .filter(entry -> !entry.sealedAt().isBefore(since(of)))
-                            .toList());
-            removeRows(
-                    of,
-                    numbers(
-                            "DELETE FROM landfall.files WHERE dataset = ? AND file_id = ANY (?) RETURNING _file",
-                            dataset,
-                            texts(now.keySet())));
-            List<Integer> free =
-                    numbers("SELECT nextval('landfall.file_numbers') FROM generate_series(1, ?)", now.size());
-            Map<String, Integer> byKey = new HashMap<>();
-            for (LedgerEntry entry : now.values()) {
-                byKey.put(entry.file().key(), free.get(byKey.size()));
-            }
-            insertFiles(now.values(), byKey);
+            Map<String, LedgerEntry> now = newer(of, entries);
+            Map<String, Integer> byKey = replaceFiles(of, now);
+            insertParameters(now.values(), byKey);
             new CopyParts(parts, connection, byKey).all(of, parts(now.values()));
-            new KeyedRows(connection, dataset).entered(of.rules().sameKey(), byKey.values());
-            update("INSERT INTO landfall.published VALUES (?, ?)", dataset, unit);
+            new KeyedRows(connection, of.name()).entered(of.rules().sameKey(), byKey.values());
         });
     }
 
-    private Map<String, LedgerEntry> newer(String dataset, List<LedgerEntry> entries) throws SQLException {
+    @Override
+    public void setAside(Dataset of, LedgerEntry entry, LocalParts parts)
+            throws IOException, InterruptedException, SQLException {
+        inTransaction(() -> {
+            for (int number : replaceFiles(of, newer(of, List.of(entry))).values()) {
+                queries.update(
+                        "UPDATE landfall.files SET status = 'unpublished', rows = 0, rejected = 0 WHERE _file = ?",
+                        number);
+            }
+        });
+    }
+
+    @Override
+    public void markPublished(Dataset of, String unit) throws IOException, InterruptedException, SQLException {
+        inTransaction(() -> {
+            queries.update(
+                    "SET LOCAL synchronous_commit = off"); // if a crash loses this, the unit comes again and changes
+            // nothing
+            queries.update("INSERT INTO landfall.published VALUES (?, ?)", of.name(), unit);
+        });
+    }
+
+    /** Removes what the tables have of files, and lists their new generations; returns their numbers by key. */
+    private Map<String, Integer> replaceFiles(Dataset of, Map<String, LedgerEntry> byId) throws SQLException {
+        removeRows(
+                of,
+                queries.numbers(
+                        "WITH gone AS (DELETE FROM landfall.files WHERE dataset = ? AND file_id = ANY (?) RETURNING *)"
+                                + " SELECT _file FROM gone WHERE status <> 'unpublished'",
+                        of.name(),
+                        texts(byId.keySet())));
+        List<Integer> free =
+                queries.numbers("SELECT nextval('landfall.file_numbers') FROM generate_series(1, ?)", byId.size());
+        Map<String, Integer> byKey = new HashMap<>();
+        for (LedgerEntry entry : byId.values()) {
+            byKey.put(entry.file().key(), free.get(byKey.size()));
+        }
+        insertFiles(byId.values(), byKey);
+        return byKey;
+    }
+
+    /** The entries that the tables lack, by the id of their file. */
+    private Map<String, LedgerEntry> newer(Dataset of, List<LedgerEntry> entries) throws SQLException {
         Map<String, LedgerEntry> newer = new LinkedHashMap<>();
         for (LedgerEntry entry : entries) {
-            if (entry.status().decides()) {
+            if (!entry.sealedAt().isBefore(since(of))) {
                 newer.put(entry.file().fileId(), entry);
             }
         }
         try (PreparedStatement select = connection.prepareStatement(
-                "SELECT file_id, generation FROM landfall.files WHERE dataset = ? AND file_id = ANY (?)")) {
-            select.setString(1, dataset);
+                "SELECT file_id, CASE status WHEN 'unpublished' THEN generation - 1 ELSE generation END"
+                        + " FROM landfall.files WHERE dataset = ? AND file_id = ANY (?)")) {
+            select.setString(1, of.name());
             select.setArray(2, texts(newer.keySet()));
             try (ResultSet rows = select.executeQuery()) {
                 while (rows.next()) {
@@ -255,34 +279,16 @@ final class PostgresTarget implements Target {
         }
     }
 
-    /** The numbers of files that a statement gives. */
-    private List<Integer> numbers(String sql, Object... values) throws SQLException {
-        List<Integer> numbers = new ArrayList<>();
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                statement.setObject(i + 1, values[i]);
-            }
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    numbers.add(rows.getInt(1));
-                }
-            }
-        }
-        return numbers;
-    }
-
     private void insertFiles(Iterable<LedgerEntry> entries, Map<String, Integer> numbers) throws SQLException {
-        try (PreparedStatement file = connection.prepareStatement(
-                        "INSERT INTO landfall.files VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
-                PreparedStatement parameter =
-                        connection.prepareStatement("INSERT INTO landfall.parameters VALUES (?, ?, ?)")) {
+        try (PreparedStatement file =
+                connection.prepareStatement("INSERT INTO landfall.files VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")) {
             for (LedgerEntry entry : entries) {
                 int number = Objects.requireNonNull(numbers.get(entry.file().key()));
                 Instant arrived = entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified());
                 Object[] values = {
                     number,
                     entry.file().dataset(),
-                    text(entry.file().name()),
+                    StoredText.withoutNul(entry.file().name()),
                     entry.file().fileId(),
                     entry.file().generation(),
                     entry.status() == Status.SEALED ? "sealed" : "withdrawn",
@@ -290,28 +296,32 @@ final class PostgresTarget implements Target {
                     entry.rows().quarantined(),
                     Timestamp.from(arrived),
                     Timestamp.from(entry.sealedAt()),
-                    entry.contractVersion(),
+                    StoredText.withoutNul(entry.contractVersion()),
                     Timestamp.from(entry.modified())
                 };
                 for (int i = 0; i < values.length; i++) {
                     file.setObject(i + 1, values[i]);
                 }
                 file.addBatch();
-                for (Map.Entry<String, String> each : entry.parameters().entrySet()) {
-                    parameter.setInt(1, number);
-                    parameter.setString(2, text(each.getKey()));
-                    parameter.setString(3, text(each.getValue()));
-                    parameter.addBatch();
-                }
             }
             file.executeBatch();
-            parameter.executeBatch();
         }
     }
 
-    /** PostgreSQL keeps no NUL character. */
-    private static String text(String text) {
-        return text.replace('\0', '\uFFFD');
+    private void insertParameters(Iterable<LedgerEntry> entries, Map<String, Integer> numbers) throws SQLException {
+        try (PreparedStatement insert =
+                connection.prepareStatement("INSERT INTO landfall.parameters VALUES (?, ?, ?)")) {
+            for (LedgerEntry entry : entries) {
+                for (Map.Entry<String, String> each : entry.parameters().entrySet()) {
+                    insert.setObject(1, numbers.get(entry.file().key()));
+                    insert.setString(
+                            2, StoredText.shortened(StoredText.withoutNul(each.getKey()), TableKey.MAX_KEY_BYTES));
+                    insert.setString(3, StoredText.withoutNul(each.getValue()));
+                    insert.addBatch();
+                }
+            }
+            insert.executeBatch();
+        }
     }
 
     private static Collection<Part> parts(Iterable<LedgerEntry> entries) {
@@ -331,9 +341,9 @@ final class PostgresTarget implements Target {
         Instant oldest = since(of).isAfter(kept) ? since(of) : kept;
         inTransaction(() -> removeRows(
                 of,
-                numbers(
+                queries.numbers(
                         "UPDATE landfall.files SET status = 'expired', rows = 0, rejected = 0"
-                                + " WHERE dataset = ? AND status = 'sealed' AND sealed_at < ? RETURNING _file",
+                                + " WHERE dataset = ? AND status IN ('sealed', 'unpublished') AND sealed_at < ? RETURNING _file",
                         dataset,
                         Timestamp.from(oldest))));
     }

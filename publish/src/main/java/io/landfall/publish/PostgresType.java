@@ -9,7 +9,10 @@ enum PostgresType {
     DOUBLE("double precision", "%s"),
     NUMERIC("numeric", "%s"),
     BOOLEAN("boolean", "%s"),
-    DATE("date", since2000("%1$s - DATE '2000-01-01'", Integer.MIN_VALUE, Integer.MAX_VALUE) + "::INTEGER"),
+    DATE(
+            "date",
+            since2000("%1$s - DATE '2000-01-01'", "> '5874897-12-31'", Integer.MIN_VALUE, Integer.MAX_VALUE)
+                    + "::INTEGER"),
     TIME("time without time zone", "epoch_us(%s)"),
     TIMESTAMP("timestamp without time zone", microsSince2000()),
     TIMESTAMP_WITH_ZONE("timestamp with time zone", microsSince2000()),
@@ -24,13 +27,14 @@ enum PostgresType {
     }
 
     private static String microsSince2000() {
-        return since2000("epoch_us(%1$s) - 946684800000000", Long.MIN_VALUE, Long.MAX_VALUE) + "::BIGINT";
+        return since2000("epoch_us(%1$s) - 946684800000000", "= 'infinity'", Long.MIN_VALUE, Long.MAX_VALUE)
+                + "::BIGINT";
     }
 
-    /** PostgreSQL counts from 2000, and the extremes of a number stand for infinity. */
-    private static String since2000(String finite, long least, long greatest) {
-        return "(CASE %1$s WHEN '-infinity' THEN " + least + " WHEN 'infinity' THEN " + greatest + " ELSE " + finite
-                + " END)";
+    /** PostgreSQL counts from 2000. The extremes of a number stand for infinity, which replaces values out of its range. */
+    private static String since2000(String finite, String tooLate, long least, long greatest) {
+        return "(CASE WHEN %1$s < '-4713-11-24' THEN " + least + " WHEN %1$s " + tooLate + " THEN " + greatest
+                + " ELSE " + finite + " END)";
     }
 
     /** The type for one of DuckDB; text for all that PostgreSQL has no equal of. */

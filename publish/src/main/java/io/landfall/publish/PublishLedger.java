@@ -6,32 +6,33 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.schedule.SteadyTime;
-import io.landfall.contract.text.UntrustedText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes what the ledger has and the target does not. Nothing is remembered but when a dataset's ledger was looked at, so
+ * Publishes what the ledger has and the target does not. Nothing is stored outside the target, so
  * that a target that is new, or was lost or down, is filled like any other.
  */
 final class PublishLedger {
     private static final Logger LOG = LoggerFactory.getLogger(PublishLedger.class);
     private static final String SUFFIX = ".jsonl";
-    private static final int LONGEST_REASON = 300;
 
     /** Times of folders are exact to a millisecond only; and rows expire without any new file. */
     private static final Duration LOOK_AGAIN = Duration.ofMinutes(1);
@@ -40,10 +41,17 @@ final class PublishLedger {
     private final Ledger ledger;
     private final PublishedDatasets datasets;
     private final Map<String, Look> looks = new HashMap<>();
-    private final Map<String, String> refused = new ConcurrentHashMap<>();
+    private final Map<String, RefusedFiles> refused = new HashMap<>();
+    private final Map<String, List<Message>> problems = new ConcurrentSkipListMap<>();
+    private final InstantSource clock;
 
     /** Reads the ledger here. */
     PublishLedger(WebHdfs hdfs) {
+        this(hdfs, SteadyTime::now);
+    }
+
+    PublishLedger(WebHdfs hdfs, InstantSource clock) {
+        this.clock = clock;
         this.hdfs = hdfs;
         this.ledger = new Ledger(new WebHdfsFiles(hdfs));
         this.datasets = new PublishedDatasets(new WebHdfsFiles(hdfs));
@@ -52,12 +60,12 @@ final class PublishLedger {
     /** When a ledger was looked at, and when it had changed last. */
     private record Look(Instant at, Instant changed) {}
 
-    /** Datasets whose rows the target does not take, each with the reason. */
-    Map<String, String> refused() {
-        return Map.copyOf(refused);
+    /** What the target does not take and why, in the order of the datasets. Any thread may call this. */
+    List<Message> problems() {
+        return problems.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Publishes whatever is due; returns the number of units. */
+    /** Publishes whatever is due; returns the number of units that the target took whole. */
     int round(Target target) throws IOException, InterruptedException, SQLException {
         if (datasets.refresh()) {
             looks.clear();
@@ -72,7 +80,7 @@ final class PublishLedger {
             Instant many = hdfs.modified(Layout.ledgerOfMany(dataset)).orElse(Instant.EPOCH);
             Instant changed = many.isAfter(folder.modified()) ? many : folder.modified();
             Look before = looks.get(dataset);
-            Instant now = SteadyTime.now();
+            Instant now = clock.instant();
             if (before != null
                     && before.changed().equals(changed)
                     && now.isBefore(before.at().plus(LOOK_AGAIN))) {
@@ -80,14 +88,18 @@ final class PublishLedger {
             }
             try {
                 units += publish(datasets.of(dataset), target);
-                refused.remove(dataset);
             } catch (SQLException e) {
-                if (isOfServer(e)) {
+                if (SqlStates.affectsServer(e)) {
                     throw e;
                 }
-                String why = UntrustedText.line(String.valueOf(e.getMessage()), LONGEST_REASON);
-                refused.put(dataset, why);
-                LOG.warn("{} is not published: {}", dataset, why);
+                Message problem = Message.of("publish.dataset-refused")
+                        .with("dataset", dataset)
+                        .with("target", target.title())
+                        .with("reason", UnpublishableException.of(e).reason());
+                List<Message> all = new ArrayList<>(List.of(problem));
+                all.addAll(refused.getOrDefault(dataset, new RefusedFiles(now)).messages(dataset, target.title()));
+                problems.put(dataset, all);
+                LOG.warn("{}", problem);
             } catch (IOException | UncheckedIOException e) {
                 LOG.warn("{} is not published now: {}", dataset, e.toString());
                 failure = Optional.of(new IOException("the rows of " + dataset + " can't be read", e));
@@ -101,45 +113,54 @@ final class PublishLedger {
         return units;
     }
 
-    /** Whether the server or the connection failed, and not the rows of one dataset. */
-    private static boolean isOfServer(SQLException e) {
-        String state = String.valueOf(e.getSQLState());
-        return state.startsWith("08") || state.startsWith("53") || state.startsWith("57") || state.startsWith("58");
-    }
-
     private int publish(Target.Dataset of, Target target) throws IOException, InterruptedException, SQLException {
-        if (!target.wants(of)) {
+        String dataset = of.name();
+        Target.Wanted wanted = target.wants(of);
+        // It is put back only after a whole pass: an interrupted one may have left other files of their units out.
+        RefusedFiles aside = refused.remove(dataset);
+        if (wanted == Target.Wanted.NONE) {
+            problems.remove(dataset);
             return 0;
         }
-        String dataset = of.name();
-        List<String> due = new ArrayList<>();
-        Set<String> published = target.published(dataset);
+        if (aside == null || wanted == Target.Wanted.ALL || aside.isRetryDue(clock.instant())) {
+            aside = new RefusedFiles(clock.instant());
+        }
+        Set<String> done = new HashSet<>(target.published(dataset));
+        done.addAll(aside.units());
         Instant kept = ledger.keptSince(dataset);
+        int published = 0;
+        try (LocalParts parts = new LocalParts(hdfs)) {
+            PublishUnits units = new PublishUnits(target, of, parts, aside);
+            for (String unit : unitsExcept(dataset, done)) {
+                // parts with rows that are no longer kept may be gone
+                List<LedgerEntry> entries = ledger.entries(new UnitRef(dataset, unit)).orElse(List.of()).stream()
+                        .filter(entry -> !entry.sealedAt().isBefore(kept))
+                        .toList();
+                published += units.publish(unit, entries) ? 1 : 0;
+            }
+            refused.put(dataset, aside);
+            target.finish(of, kept, parts);
+        }
+        problems.put(dataset, aside.messages(dataset, target.title()));
+        if (published > 0) {
+            LOG.info("published {} units of {} in {}", published, dataset, target);
+        }
+        return published;
+    }
+
+    private List<String> unitsExcept(String dataset, Set<String> done) throws IOException, InterruptedException {
+        List<String> due = new ArrayList<>();
         for (String folder : List.of(Layout.ledgerOfMany(dataset), Layout.ledger(dataset))) {
             List<String> units = new ArrayList<>();
             for (WebHdfs.Entry file : hdfs.list(folder)) {
                 String unit = file.name().replace(SUFFIX, "");
-                if (file.name().endsWith(SUFFIX) && UnitRef.isId(unit) && !published.contains(unit)) {
+                if (file.name().endsWith(SUFFIX) && UnitRef.isId(unit) && !done.contains(unit)) {
                     units.add(unit);
                 }
             }
             Collections.sort(units);
             due.addAll(units);
         }
-        try (LocalParts parts = new LocalParts(hdfs)) {
-            for (String unit : due) {
-                // parts with rows that are no longer kept may be gone
-                List<LedgerEntry> entries = ledger.entries(new UnitRef(dataset, unit)).orElse(List.of()).stream()
-                        .filter(entry -> !entry.sealedAt().isBefore(kept))
-                        .toList();
-                target.publish(of, unit, entries, parts);
-                parts.forget();
-            }
-            target.finish(of, kept, parts);
-        }
-        if (!due.isEmpty()) {
-            LOG.info("published {} units of {} in {}", due.size(), dataset, target);
-        }
-        return due.size();
+        return due;
     }
 }

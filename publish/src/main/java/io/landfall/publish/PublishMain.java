@@ -2,11 +2,12 @@ package io.landfall.publish;
 
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
 import java.lang.management.ManagementFactory;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -47,20 +48,20 @@ public final class PublishMain {
                 ledger(settings),
                 () -> new FolderTarget(settings.path(Setting.OUTBOX), settings.text(Setting.LANGUAGE)));
         String cassandra = settings.text(Setting.CASSANDRA);
-        Map<String, TargetLoop> loops = new HashMap<>(Map.of("The outbox", files));
+        Map<Message, TargetLoop> loops = new LinkedHashMap<>(Map.of(FolderTarget.TITLE, files));
         if (!cassandra.isEmpty()) {
             CassandraAddress address = CassandraAddress.of(cassandra, settings.text(Setting.CASSANDRA_PASSWORD));
             TargetLoop rows = new TargetLoop("cassandra", ledger(settings), () -> new CassandraTarget(address));
-            loops.put("Cassandra", rows);
+            loops.put(CassandraTarget.TITLE, rows);
             new Thread(rows, "cassandra").start();
         }
         ManagementFactory.getPlatformMBeanServer()
                 .registerMBean(
-                        new Lags(database, files, Optional.ofNullable(loops.get("Cassandra"))),
+                        new Lags(database, files, Optional.ofNullable(loops.get(CassandraTarget.TITLE))),
                         new ObjectName("io.landfall:type=Publish"));
         database.ifPresent(loop -> new Thread(loop, "database").start());
         new Thread(files, "files").start();
-        database.ifPresent(loop -> loops.put("PostgreSQL", loop));
+        database.ifPresent(loop -> loops.put(PostgresTarget.TITLE, loop));
         new Thread(new LagNotes(hdfs(settings), loops), "notes").start();
     }
 

@@ -95,7 +95,8 @@ final class RowsFile {
     }
 
     /** The table of rejected rows; an empty text if there are none. */
-    private String rejected(List<Source> files, Optional<String> forTheirKey) throws IOException, InterruptedException {
+    private String rejected(List<Source> files, Optional<String> forTheirKey)
+            throws IOException, InterruptedException, SQLException {
         List<String> tables = new ArrayList<>();
         if (files.stream().anyMatch(file -> !file.rejected().isEmpty())) {
             tables.add(rows(files, Source::rejected));
@@ -105,7 +106,7 @@ final class RowsFile {
     }
 
     private String rows(List<Source> files, Function<Source, List<Part>> kind)
-            throws IOException, InterruptedException {
+            throws IOException, InterruptedException, SQLException {
         List<Part> its =
                 files.stream().flatMap(file -> kind.apply(file).stream()).toList();
         if (its.isEmpty()) {
@@ -173,7 +174,8 @@ final class RowsFile {
     private void workbook(Path file) throws IOException, SQLException {
         boolean isRussian = language.equals(RUSSIAN);
         try (RowsWorkbook workbook = new RowsWorkbook(Files.newOutputStream(file))) {
-            try (PreparedStatement select = parts.duckdb().prepareStatement(select(names(), good, order));
+            try (PreparedStatement select = parts.duckdb()
+                            .prepareStatement(select(LocalParts.forJava(columns.keySet(), columns), good, order));
                     ResultSet rows = select.executeQuery()) {
                 workbook.sheet(isRussian ? "Строки" : "Rows", List.of(), rows);
             }

@@ -1,11 +1,12 @@
 package io.landfall.publish;
 
+import io.landfall.contract.message.Message;
 import io.landfall.contract.schedule.SteadyTime;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +16,7 @@ final class TargetLoop implements Runnable {
     private static final long PAUSE_MILLIS = 1_000;
     private static final long IDLE_STEP_MILLIS = 50;
     private static final long LONGEST_PAUSE_MILLIS = 30_000;
+    private static final double MAX_NORMAL_LAG_SECONDS = 120;
 
     private final String name;
     private final PublishLedger ledger;
@@ -44,14 +46,19 @@ final class TargetLoop implements Runnable {
         return obstacle;
     }
 
-    /** Datasets whose rows the target does not take, each with the reason. */
-    Map<String, String> refused() {
-        return ledger.refused();
+    /** What the target does not take, and why. */
+    List<Message> problems() {
+        return ledger.problems();
     }
 
     /** Seconds since all that was due was published. */
     double lagSeconds() {
         return Duration.between(completeAt, SteadyTime.now()).toMillis() / 1000.0;
+    }
+
+    /** Whether rows have waited so long that people should know. */
+    boolean isLate() {
+        return lagSeconds() > MAX_NORMAL_LAG_SECONDS;
     }
 
     @Override
@@ -73,7 +80,10 @@ final class TargetLoop implements Runnable {
                         Thread.sleep(idle);
                     }
                 } catch (IOException | SQLException | RuntimeException e) {
-                    obstacle = String.valueOf(e.getMessage()).replaceFirst("(?s)(\\. |\\.?\\n).*|\\.$", "");
+                    // Once it is reported, it stays: errors vary in their details, and each change is sent to the chat.
+                    if (obstacle.isEmpty() || !isLate()) {
+                        obstacle = String.valueOf(e.getMessage()).replaceFirst("(?s)(\\. |\\.?\\n).*|\\.$", "");
+                    }
                     LOG.warn("{}: nothing can be published now, next look in {} ms: {}", name, pause, e.toString());
                     Thread.sleep(pause);
                     pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);

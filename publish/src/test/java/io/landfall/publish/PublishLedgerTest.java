@@ -188,22 +188,14 @@ class PublishLedgerTest extends PublishedRowsFixture {
     }
 
     @Test
-    void aDatasetThatCantBePublishedHoldsUpNoOther() throws Exception {
-        FileRef nul = file("a.csv", 1);
-        seal(nul, rows(nul, "'a' || chr(0) AS text"));
-        FileRef good = new FileRef("zinc", FileRef.idOf("zinc", "a.csv"), 1, "a.csv");
-        seal(good, rows(good, "1 AS n"));
-        round();
-        assertThat(read("SELECT n FROM landfall.zinc")).containsExactly("1");
-        assertThat(read("SELECT name FROM landfall.files")).hasSize(1);
-
-        // Nor does one whose part is gone.
-        FileRef lost = new FileRef("a-lost", FileRef.idOf("a-lost", "a.csv"), 1, "a.csv");
-        seal(lost, new Part(Part.Kind.CURATED, "curated/a-lost/none.parquet", 1, 1));
-        FileRef next = new FileRef("zinc", FileRef.idOf("zinc", "b.csv"), 1, "b.csv");
-        seal(next, rows(next, "2 AS n"));
+    void aDatasetThatCantBeReadHoldsUpNoOther() throws Exception {
+        FileRef lost = fileOf("a-lost", "a.csv");
+        seal(lost, rows(lost, "1 AS n"));
+        FileRef good = fileOf("zinc", "a.csv");
+        seal(good, part(Part.Kind.CURATED, "readable", "SELECT 2 AS n, 1 AS _row, " + of(good)));
+        files.loseParts(true);
         assertThatThrownBy(this::round).hasMessageContaining("the rows of a-lost can't be read");
-        assertThat(read("SELECT n FROM landfall.zinc ORDER BY n")).containsExactly("1", "2");
+        assertThat(read("SELECT n FROM landfall.zinc")).containsExactly("2");
     }
 
     @Test

@@ -67,10 +67,7 @@ abstract class PublishedRowsFixture {
     @BeforeEach
     void startsWithAnEmptyDatabase() throws Exception {
         files = new FolderAsHdfs(hdfs);
-        try (Connection owner = connect(PostgresServer.OWNER);
-                Statement statement = owner.createStatement()) {
-            statement.execute("DROP SCHEMA IF EXISTS landfall CASCADE");
-        }
+        execute("DROP SCHEMA IF EXISTS landfall CASCADE");
     }
 
     @AfterEach
@@ -89,9 +86,20 @@ abstract class PublishedRowsFixture {
         return DriverManager.getConnection(server.url(), login(user));
     }
 
+    static PostgresTarget postgres() throws Exception {
+        return PostgresTarget.open(server.url(), login(PostgresServer.OWNER), server.password(PostgresServer.READER));
+    }
+
+    /** Runs statements as the owner of the database. */
+    static void execute(String sql) throws Exception {
+        try (Connection owner = connect(PostgresServer.OWNER);
+                Statement statement = owner.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
     final int round() throws Exception {
-        String readers = server.password(PostgresServer.READER);
-        try (PostgresTarget target = PostgresTarget.open(server.url(), login(PostgresServer.OWNER), readers)) {
+        try (PostgresTarget target = postgres()) {
             return new PublishLedger(files.client()).round(target);
         }
     }
@@ -119,6 +127,14 @@ abstract class PublishedRowsFixture {
 
     static FileRef file(String name, int generation) {
         return new FileRef("wells-north", FileRef.idOf("wells-north", name), generation, name);
+    }
+
+    static FileRef fileOf(String dataset, String name) {
+        return new FileRef(dataset, FileRef.idOf(dataset, name), 1, name);
+    }
+
+    final void withdraw(FileRef file) throws IOException {
+        seal(UnitRef.of(file), List.of(entry(UnitRef.of(file), file).withdrawn()));
     }
 
     /** Writes a part with the rows of a select, and names it. */
@@ -164,17 +180,27 @@ abstract class PublishedRowsFixture {
 
     /** Puts a contract in force that says this of publishing. */
     final void publish(int number, String rules) throws Exception {
-        byte[] contract = """
+        publish(
+                number,
+                rules,
+                "{name: n, logicalType: integer, required: true, primaryKey: true}, {name: day, logicalType: date}");
+    }
+
+    static byte[] contract(String rules, String columns) {
+        return """
                 apiVersion: v3.1.0
                 kind: DataContract
                 id: wells-north
                 version: 1.0.0
                 status: active
                 schema:
-                  - {name: rows, properties: [
-                      {name: n, logicalType: integer, required: true, primaryKey: true}, {name: day, logicalType: date}]}
+                  - {name: rows, properties: [%s]}
                 customProperties: [{property: landfall.publish, value: %s}]
-                """.formatted(rules).getBytes(StandardCharsets.UTF_8);
+                """.formatted(columns, rules).getBytes(StandardCharsets.UTF_8);
+    }
+
+    final void publish(int number, String rules, String columns) throws Exception {
+        byte[] contract = contract(rules, columns);
         String name = "contract-" + number;
         for (Map.Entry<String, byte[]> file : Map.of(
                         Layout.contract("wells-north", name),

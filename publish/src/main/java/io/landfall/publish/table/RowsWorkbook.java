@@ -12,7 +12,9 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
+import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
@@ -32,11 +34,17 @@ public final class RowsWorkbook implements Closeable {
     private static final int MOST_COLUMNS = 16_384;
     private static final int LONGEST_CELL = 32_767;
     private static final int MOST_DIGITS = 15;
-    private static final int FLUSHED_AT = 1_000;
+    private static final int MAX_BUFFERED_CELLS = 20_000;
+    private static final int MAX_BUFFERED_ROWS = 100;
     private static final String HEADER = "E8EEF4";
 
     /** Before it, spreadsheets count days in different ways. */
     private static final LocalDate FIRST_DAY = LocalDate.of(1900, 3, 1);
+
+    private static final LocalDate LAST_DAY = LocalDate.of(9999, 12, 31);
+
+    /** Drivers return infinity as a year beyond this one. */
+    private static final int MAX_FINITE_YEAR = 290_000;
 
     private static final Pattern NO_XML = Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFE\\uFFFF]");
 
@@ -61,6 +69,7 @@ public final class RowsWorkbook implements Closeable {
     public long sheet(String title, List<Heading> headings, ResultSet rows) throws SQLException, IOException {
         Column[] columns = columns(headings, rows.getMetaData());
         Worksheet sheet = sheet(title, columns);
+        int bufferedRows = Math.min(MAX_BUFFERED_ROWS, MAX_BUFFERED_CELLS / Math.max(1, columns.length));
         long all = 0;
         int sheets = 1;
         int row = 0;
@@ -81,7 +90,7 @@ public final class RowsWorkbook implements Closeable {
                                 ? columns[i].heading().words().apply(text)
                                 : value);
             }
-            if (row % FLUSHED_AT == 0) {
+            if (row % bufferedRows == 0) {
                 sheet.flush();
             }
             all++;
@@ -144,13 +153,13 @@ public final class RowsWorkbook implements Closeable {
 
     private static @Nullable Object value(ResultSet rows, int column, Kind kind) throws SQLException {
         return switch (kind) {
-            case DAY -> rows.getObject(column, LocalDate.class);
-            case TIME -> rows.getObject(column, LocalDateTime.class);
+            case DAY -> orInfinity(rows.getObject(column, LocalDate.class));
+            case TIME -> orInfinity(rows.getObject(column, LocalDateTime.class));
             case ZONED_TIME -> {
-                OffsetDateTime time = rows.getObject(column, OffsetDateTime.class);
-                yield time == null
-                        ? null
-                        : time.withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime();
+                Object value = orInfinity(rows.getObject(column, OffsetDateTime.class));
+                yield value instanceof OffsetDateTime time
+                        ? time.withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime()
+                        : value;
             }
             case OTHER -> {
                 Object value = rows.getObject(column);
@@ -158,6 +167,14 @@ public final class RowsWorkbook implements Closeable {
                 yield isPlain ? value : rows.getString(column);
             }
         };
+    }
+
+    private static @Nullable Object orInfinity(@Nullable Temporal time) {
+        int year = time == null ? 0 : time.get(ChronoField.YEAR);
+        if (Math.abs(year) <= MAX_FINITE_YEAR) {
+            return time;
+        }
+        return year > 0 ? "infinity" : "-infinity";
     }
 
     private static void write(Worksheet sheet, int row, int column, @Nullable Object value) {
@@ -170,10 +187,10 @@ public final class RowsWorkbook implements Closeable {
             }
         } else if (value instanceof Boolean flag) {
             sheet.value(row, column, flag);
-        } else if (value instanceof LocalDate day && !day.isBefore(FIRST_DAY)) {
+        } else if (value instanceof LocalDate day && fits(day)) {
             sheet.value(row, column, day);
             sheet.style(row, column).format("yyyy-mm-dd").set();
-        } else if (value instanceof LocalDateTime time && !time.toLocalDate().isBefore(FIRST_DAY)) {
+        } else if (value instanceof LocalDateTime time && fits(time.toLocalDate())) {
             sheet.value(row, column, time);
             sheet.style(row, column)
                     .format(
@@ -182,8 +199,22 @@ public final class RowsWorkbook implements Closeable {
                                     : "yyyy-mm-dd hh:mm:ss.000")
                     .set();
         } else if (value != null) {
-            sheet.value(row, column, text(value instanceof BigDecimal big ? big.toPlainString() : value.toString()));
+            writeText(
+                    sheet, row, column, text(value instanceof BigDecimal big ? big.toPlainString() : value.toString()));
         }
+    }
+
+    /** Shared strings stay in memory until the end, so they are only used for blanks that an inline string would lose. */
+    private static void writeText(Worksheet sheet, int row, int column, String text) {
+        if (text.equals(text.trim())) {
+            sheet.inlineString(row, column, text);
+        } else {
+            sheet.value(row, column, text);
+        }
+    }
+
+    private static boolean fits(LocalDate day) {
+        return !day.isBefore(FIRST_DAY) && !day.isAfter(LAST_DAY);
     }
 
     private static boolean fits(Number number) {
@@ -194,8 +225,12 @@ public final class RowsWorkbook implements Closeable {
     }
 
     private static String text(String text) {
-        String clean = ESCAPE.matcher(NO_XML.matcher(text).replaceAll("\uFFFD")).replaceAll("_x005F_$1");
-        return clean.length() > LONGEST_CELL ? clean.substring(0, LONGEST_CELL - 1) + "…" : clean;
+        String fitting = text;
+        if (text.length() > LONGEST_CELL) {
+            int end = LONGEST_CELL - 1;
+            fitting = text.substring(0, Character.isLowSurrogate(text.charAt(end)) ? end - 1 : end) + "…";
+        }
+        return ESCAPE.matcher(NO_XML.matcher(fitting).replaceAll("\uFFFD")).replaceAll("_x005F_$1");
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.landfall.deployer.command;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.dataset.TableWidth;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.layout.Layout;
@@ -72,7 +73,11 @@ final class ApplyCommand implements Callable<Integer> {
             } else if (remove != null) {
                 applied = contracts.remove(remove, by);
             } else {
-                applied = contracts.apply(documents(installation), by, new SqlCheckByJob(installation, terminal));
+                List<Document> documents = documents(installation);
+                applied = contracts.apply(documents, by, new SqlCheckByJob(installation, terminal));
+                ContractReader.readAll(documents).stream()
+                        .flatMap(contract -> TableWidth.warning(contract).stream())
+                        .forEach(warning -> terminal.complain(terminal.busy("Warning: " + warning)));
             }
         } catch (InvalidContractException e) {
             throw Refusal.wrongInput(e.getMessage() + "\nnothing was changed");
