@@ -9,6 +9,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KnownMessagesTest {
     private static final KnownMessages RUSSIAN = KnownMessages.in("ru");
@@ -44,6 +46,36 @@ class KnownMessagesTest {
         assertThat(RUSSIAN.translate("'a': '$1 {0} \\' is not text")).isEqualTo("«a»: «$1 {0} \\» – не текст");
         assertThat(RUSSIAN.translate("the same content counts as a; b.csv; nothing is stored twice"))
                 .isEqualTo("то же содержимое уже учтено как a; b.csv; дважды ничего не сохраняется");
+    }
+
+    @Test
+    void translateEachFaultOfARow() {
+        assertThat(RUSSIAN.translate(
+                        "'a': 'x' is not an integer; 'b': 7 is more than the maximum 5; 'c': 'y' is not an integer"))
+                .isEqualTo("«a»: «x» – не целое число; «b»: 7 больше допустимого 5; «c»: «y» – не целое число");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "all files are there",
+                "x; all files are there; y",
+                "x; 'b': 'y",
+                "5 is less than the minimum 3",
+                "x' is not a date in the format y"
+            })
+    void neverTranslateACell(String cell) {
+        assertThat(RUSSIAN.translate("'a': '" + cell + "' is not an integer; 'b': '" + cell + "' is not text"))
+                .isEqualTo("«a»: «" + cell + "» – не целое число; «b»: «" + cell + "» – не текст");
+    }
+
+    @Test
+    void neverTranslateWhatAUserWrote() {
+        assertThat(RUSSIAN.translate("withdrawn by web: all files are there"))
+                .isEqualTo("отозван, web: all files are there");
+        assertThat(RUSSIAN.translate("no file a; all files are there; b is stored"))
+                .isEqualTo("no file a; all files are there; b is stored");
+        assertThat(RUSSIAN.translateFaults("all files are there")).isEqualTo("all files are there");
     }
 
     @Test
