@@ -14,7 +14,6 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RowCounts;
-import io.landfall.contract.text.KnownMessages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -152,8 +151,7 @@ class ControlTest {
     void keepsTheFilesOfAPausedDatasetOnHdfsUntilItGoesOn() throws Exception {
         CommandResult paused = ask("pause-1", "pause", Map.of("dataset", "held"));
         assertThat(paused.outcome()).isEqualTo(Outcome.DONE);
-        assertThat(KnownMessages.in("ru").translate(paused.message()))
-                .isEqualTo("held приостановлен: новые файлы копируются в HDFS и ждут там");
+        assertThat(paused.coded().in("ru")).isEqualTo("held приостановлен: новые файлы копируются в HDFS и ждут там");
         assertThat(ask("pause-2", "pause", Map.of("dataset", "held")).message())
                 .startsWith("held was already paused at 20")
                 .endsWith(" by test");

@@ -2,6 +2,7 @@ package io.landfall.format;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.message.Message;
 import io.landfall.format.container.Container;
 import io.landfall.format.record.RecordReader;
 import io.landfall.format.record.RecordSink;
@@ -195,7 +196,7 @@ final class HostileRun {
         }
 
         @Override
-        public void malformed(long line, String rule, String reason, byte[] raw, int offset, int length) {
+        public void malformed(long line, String rule, Message reason, byte[] raw, int offset, int length) {
             rows++;
         }
     }

@@ -1,6 +1,7 @@
 package io.landfall.format;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
 import io.landfall.format.container.Container;
 import io.landfall.format.record.RecordReader;
 import io.landfall.format.record.RecordSink;
@@ -106,8 +107,9 @@ public final class ReadRecords implements RecordSink {
     }
 
     @Override
-    public void malformed(long line, String rule, String reason, byte[] bytes, int offset, int length) {
-        malformed.add(new Malformed(line, rule, reason, new String(bytes, offset, length, StandardCharsets.UTF_8)));
+    public void malformed(long line, String rule, Message reason, byte[] bytes, int offset, int length) {
+        malformed.add(
+                new Malformed(line, rule, reason.english(), new String(bytes, offset, length, StandardCharsets.UTF_8)));
         inPortion++;
     }
 }

@@ -22,8 +22,9 @@ public record Part(Kind kind, String path, long rows, long bytes) {
         CURATED,
         /**
          * Bad rows: {@code _file_id}, {@code _generation}, {@code _row}, {@code line}, {@code column}, {@code rule},
-         * {@code value}, {@code reason}, {@code raw}, {@code faults}; one row for each bad row. Column, rule and value
-         * are those of the first fault; the reason explains all of them, and {@code faults} lists their rules.
+         * {@code value}, {@code reason}, {@code raw}, {@code faults}, {@code coded}; one row for each bad row. Column,
+         * rule and value are those of the first fault; the reason explains all of them in English, and {@code faults}
+         * lists their rules. {@code coded} is the reason as a message in JSON; parts of 1.0 lack it.
          */
         QUARANTINE,
         /** Good rows of a file that failed as a whole: as {@link #CURATED}, kept beside the bad ones; they don't count. */

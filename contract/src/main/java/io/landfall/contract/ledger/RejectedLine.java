@@ -15,7 +15,7 @@ public record RejectedLine(long line, String reason, Message coded) {
     /** Shortens the text. */
     public RejectedLine {
         reason = UntrustedText.message(reason);
-        coded = coded.beside(reason);
+        coded = coded.isEmpty() ? Message.uncodedFaults(reason) : coded.beside(reason);
     }
 
     /** Takes the English text from the message. */

@@ -3,6 +3,7 @@ package io.landfall.contract.message;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.landfall.contract.text.KnownMessages;
+import io.landfall.contract.text.UntrustedText;
 import java.io.Serializable;
 import java.util.Collection;
 import java.util.Collections;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,6 @@ public final class Message implements Serializable {
     public static final Message NONE = text("");
 
     private static final long serialVersionUID = 1L;
-    private static final String UNCODED = "common.uncoded";
 
     private final String code;
     private final TreeMap<String, Object> values;
@@ -52,6 +53,11 @@ public final class Message implements Serializable {
     /** An English sentence that was written without a code, as by release 1.0. {@link KnownMessages} translates it. */
     public static Message uncoded(String english) {
         return english.isEmpty() ? NONE : Message.of("common.uncoded").with("text", english);
+    }
+
+    /** Like {@link #uncoded}, for the reason of a rejected row. A user's SQL may have written it. */
+    public static Message uncodedFaults(String english) {
+        return Message.of("row.uncoded").with("text", english);
     }
 
     /** Several messages as one, separated by semicolons. */
@@ -106,6 +112,21 @@ public final class Message implements Serializable {
         return isEmpty() ? Optional.empty() : Optional.of(this);
     }
 
+    /** This message with at most 4,000 characters in all its values. */
+    public Message shortened() {
+        return MessageLimits.shortened(this);
+    }
+
+    /** This message with each of its texts made fit for one line by {@link UntrustedText#line}. */
+    public Message onOneLine(int maxLength) {
+        return mapTexts(text -> UntrustedText.line(text, maxLength));
+    }
+
+    /** This message with each text among its values changed, at any depth. */
+    public Message mapTexts(UnaryOperator<String> change) {
+        return MessageLimits.changed(this, Integer.MAX_VALUE, change);
+    }
+
     /** The sentence for logs, the command line, and programs that don't know codes. */
     public String english() {
         return in(Language.ENGLISH);
@@ -125,7 +146,11 @@ public final class Message implements Serializable {
         String sentence = Catalog.template(code, language)
                 .map(template -> template.fill(values))
                 .orElseGet(() -> code + " " + values);
-        return code.equals(UNCODED) ? KnownMessages.in(language.tag()).translate(sentence) : sentence;
+        return switch (code) {
+            case "common.uncoded" -> KnownMessages.in(language.tag()).translate(sentence);
+            case "row.uncoded" -> KnownMessages.in(language.tag()).translateFaults(sentence);
+            default -> sentence;
+        };
     }
 
     /**
@@ -136,7 +161,7 @@ public final class Message implements Serializable {
         if (isEmpty()) {
             return uncoded(english);
         }
-        return isKnown(this) ? MessageLimits.shortened(this) : text(english);
+        return isKnown(this) ? shortened() : text(english);
     }
 
     /** Like {@link #beside(String)}, with one message for each text. */

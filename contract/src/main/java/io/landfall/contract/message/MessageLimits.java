@@ -4,6 +4,7 @@ import io.landfall.contract.text.UntrustedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Limits the size of a message, whatever a file contains, by shortening its longest texts and lists. */
 final class MessageLimits {
@@ -25,32 +26,37 @@ final class MessageLimits {
             if (length < MIN_TEXT_LENGTH) {
                 return Message.text(UntrustedText.message(message.english()));
             }
-            shortened = withShortValues(message, length);
+            int max = length;
+            shortened = changed(
+                    message,
+                    max / CHARACTERS_PER_ITEM,
+                    text -> text.length() > max ? UntrustedText.line(text, max) : text);
         }
         return shortened;
     }
 
-    private static Message withShortValues(Message message, int length) {
+    /** The message with other texts, and with lists that end after so many items. */
+    static Message changed(Message message, int maxItems, UnaryOperator<String> change) {
         Message shortened = Message.of(message.code());
         for (Map.Entry<String, Object> value : message.values().entrySet()) {
-            shortened = shortened.with(value.getKey(), shortValue(value.getValue(), length));
+            shortened = shortened.with(value.getKey(), changedValue(value.getValue(), maxItems, change));
         }
         return shortened;
     }
 
-    private static Object shortValue(Object value, int length) {
+    private static Object changedValue(Object value, int maxItems, UnaryOperator<String> change) {
         if (value instanceof Message message) {
-            return withShortValues(message, length);
+            return changed(message, maxItems, change);
         }
         if (value instanceof List<?> items) {
             List<Object> first = new ArrayList<>();
-            items.stream().limit(length / CHARACTERS_PER_ITEM).forEach(item -> first.add(shortValue(item, length)));
+            items.stream().limit(maxItems).forEach(item -> first.add(changedValue(item, maxItems, change)));
             if (first.size() < items.size()) {
                 first.add("…");
             }
             return first;
         }
-        return value instanceof String text && text.length() > length ? UntrustedText.line(text, length) : value;
+        return value instanceof String text ? change.apply(text) : value;
     }
 
     private static long size(Object value) {

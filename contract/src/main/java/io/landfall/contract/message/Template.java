@@ -2,6 +2,7 @@ package io.landfall.contract.message;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -15,17 +16,20 @@ import java.util.stream.Collectors;
  * <ul>
  *   <li><code>{name}</code> is a value; the items of a list are separated by commas.
  *   <li><code>{name: or }</code> is a list with another separator.
+ *   <li><code>{name,number}</code> is an integer with thousands separators.
  *   <li><code>{name|row|rows}</code> is the form of a word that fits a number, or the size of a list.
  * </ul>
  */
 final class Template {
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z][A-Za-z0-9]*)(?::([^{}]*)|\\|([^{}]*))?}");
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("\\{([a-z][A-Za-z0-9]*)(?::([^{}]*)|\\|([^{}]*)|(,number))?}");
 
     private final Language language;
     private final List<Placeholder> placeholders = new ArrayList<>();
     private final String end;
 
-    private record Placeholder(String textBefore, String name, String separator, List<String> forms) {}
+    private record Placeholder(
+            String textBefore, String name, String separator, List<String> forms, boolean isGrouped) {}
 
     Template(String text, Language language) {
         this.language = language;
@@ -39,7 +43,8 @@ final class Template {
                         found.group() + " needs " + language.pluralForms() + " forms in: " + text);
             }
             String separator = Objects.requireNonNullElse(found.group(2), ", ");
-            placeholders.add(new Placeholder(text.substring(from, found.start()), found.group(1), separator, forms));
+            placeholders.add(new Placeholder(
+                    text.substring(from, found.start()), found.group(1), separator, forms, found.group(4) != null));
             from = found.end();
         }
         this.end = text.substring(from);
@@ -58,6 +63,8 @@ final class Template {
             Object value = values.get(placeholder.name());
             if (value == null) {
                 sentence.append('{').append(placeholder.name()).append('}');
+            } else if (placeholder.isGrouped() && value instanceof Long number) {
+                sentence.append(String.format(Locale.forLanguageTag(language.tag()), "%,d", number));
             } else if (placeholder.forms().isEmpty()) {
                 sentence.append(text(value, placeholder.separator()));
             } else {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.landfall.contract.event.EventData.MountState;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import java.io.Serializable;
 import java.time.Instant;
 import java.util.List;
@@ -125,8 +126,19 @@ public sealed interface ArrivalNotice extends Serializable {
      * @param reason what it waits for, for people: reads on from "waits for"
      * @param seenAt when it was seen
      */
-    record WaitingFile(String dataset, String name, long bytes, Instant modified, String reason, Instant seenAt)
+    record WaitingFile(
+            String dataset, String name, long bytes, Instant modified, String reason, Instant seenAt, Message coded)
             implements ArrivalNotice {
+        /** Notices in savepoints of 1.0 have no code. */
+        public WaitingFile {
+            coded = coded.beside(reason);
+        }
+
+        /** Takes the English text from the message. */
+        public WaitingFile(String dataset, String name, long bytes, Instant modified, Message reason, Instant seenAt) {
+            this(dataset, name, bytes, modified, reason.english(), seenAt, reason);
+        }
+
         @Override
         public String about() {
             return dataset;
@@ -147,5 +159,15 @@ public sealed interface ArrivalNotice extends Serializable {
      * @param detail what was seen
      * @param seenAt when
      */
-    record MountSeen(MountState state, String detail, Instant seenAt) implements ArrivalNotice {}
+    record MountSeen(MountState state, String detail, Instant seenAt, Message coded) implements ArrivalNotice {
+        /** Notices in savepoints of 1.0 have no code. */
+        public MountSeen {
+            coded = coded.beside(detail);
+        }
+
+        /** Takes the English text from the message. */
+        public MountSeen(MountState state, Message detail, Instant seenAt) {
+            this(state, detail.english(), seenAt, detail);
+        }
+    }
 }

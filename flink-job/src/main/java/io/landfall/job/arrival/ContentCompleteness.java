@@ -3,6 +3,7 @@ package io.landfall.job.arrival;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.CsvDialect.Trailer;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.message.Message;
 import io.landfall.format.container.Container;
 import io.landfall.format.container.ZipDirectory;
 import io.landfall.job.arrival.FolderRules.Shape;
@@ -34,7 +35,7 @@ final class ContentCompleteness {
      * @param name its name; its suffix shows the compression
      * @throws IOException if it can't be read
      */
-    static Optional<String> missingPart(SeekableByteChannel file, String name, Shape shape) throws IOException {
+    static Optional<Message> missingPart(SeekableByteChannel file, String name, Shape shape) throws IOException {
         RandomAccessBytes bytes = new RandomAccessBytes(file);
         byte[] head = bytes.first(HEAD);
         return switch (Container.kindOf(head, head.length)) {
@@ -45,7 +46,7 @@ final class ContentCompleteness {
         };
     }
 
-    private static Optional<String> plain(RandomAccessBytes bytes, FirstBytes head, String name, Shape shape)
+    private static Optional<Message> plain(RandomAccessBytes bytes, FirstBytes head, String name, Shape shape)
             throws IOException {
         if (name.endsWith(".gz")) {
             return head.missingStart("gzip", 0x1f, 0x8b, 8);
@@ -89,15 +90,15 @@ final class ContentCompleteness {
                 };
     }
 
-    private static Optional<String> json(RandomAccessBytes bytes, String end) throws IOException {
+    private static Optional<Message> json(RandomAccessBytes bytes, String end) throws IOException {
         String tail = new String(bytes.last(JSON_EDGE), StandardCharsets.UTF_8).strip();
         return tail.endsWith(end)
                 ? Optional.empty()
                 : Optional.of(
-                        "it does not end with the " + end + " of its JSON " + (end.equals("]") ? "array" : "object"));
+                        end.equals("]") ? Message.of("incomplete.json-array") : Message.of("incomplete.json-object"));
     }
 
-    private static Optional<String> trailer(RandomAccessBytes bytes, Trailer trailer, String charset)
+    private static Optional<Message> trailer(RandomAccessBytes bytes, Trailer trailer, String charset)
             throws IOException {
         byte[] tail = bytes.last(TAIL);
         for (Charset each : charsets(bytes.first(2), charset)) {
@@ -105,8 +106,7 @@ final class ContentCompleteness {
                 return Optional.empty();
             }
         }
-        return Optional.of("its last line does not start with " + trailer.prefix() + ", the trailer that its contract"
-                + " declares");
+        return Optional.of(Message.of("incomplete.trailer").with("prefix", trailer.prefix()));
     }
 
     /** A UTF-16 byte order mark overrides the declared charset. */

@@ -1,6 +1,7 @@
 package io.landfall.job.arrival;
 
 import io.landfall.contract.dataset.Companion;
+import io.landfall.contract.message.Message;
 import io.landfall.format.container.ZipDirectory;
 import io.landfall.job.arrival.ArrivalNotice.CompanionFile;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
@@ -21,9 +22,7 @@ import java.util.Optional;
 final class FileCompleteness {
     private static final Duration UNREADABLE_UNTOLD = Duration.ofMinutes(1);
     private static final int MOST_COUNTED = 15;
-    private static final String NO_SPACE =
-            "space: the dataset takes all that its contract allows on HDFS; allow more with"
-                    + " landfall.keep, or keep files for a shorter time";
+    private static final Message NO_SPACE = Message.of("wait.space");
 
     private final InboxScan scan;
     private final FolderRules rules;
@@ -161,8 +160,8 @@ final class FileCompleteness {
         }
         memory.put(rules.dataset(), file.key(), KnownFileState.checkedAgain(file.known()));
         try {
-            Optional<String> problem = scan.reading(() -> contradiction(file));
-            problem.ifPresent(reason -> waits(file, "the rest of it: " + reason));
+            Optional<Message> problem = scan.reading(() -> contradiction(file));
+            problem.ifPresent(reason -> waits(file, Message.of("wait.rest").with("reason", reason)));
             return problem.isEmpty();
         } catch (NoSuchFileException e) {
             return false; // the next scan will not find it
@@ -172,10 +171,10 @@ final class FileCompleteness {
         }
     }
 
-    private Optional<String> contradiction(Found file) throws IOException {
+    private Optional<Message> contradiction(Found file) throws IOException {
         try (SeekableByteChannel channel = open(file)) {
             if (channel.size() != file.entry().bytes()) {
-                return Optional.of("its length is still changing");
+                return Optional.of(Message.of("incomplete.growing"));
             }
             return ContentCompleteness.missingPart(
                     channel, file.entry().name(), rules.shape(file.entry().name()));
@@ -190,7 +189,7 @@ final class FileCompleteness {
         scan.unread();
         long stood = scan.now() - KnownFileState.since(file.known());
         if (stood >= UNREADABLE_UNTOLD.toMillis()) {
-            waits(file, "its bytes: it can't be read (" + InboxScan.why(why) + ")");
+            waits(file, Message.of("wait.unreadable").with("error", InboxScan.why(why)));
         }
     }
 
@@ -205,11 +204,14 @@ final class FileCompleteness {
         }
         long waited = scan.now() - completeSince(file);
         if (lacks && waited < waitFor(attached).toMillis()) {
-            waits(file, String.join(" and ", attached.missing()) + ", which must come with it");
+            waits(file, Message.of("wait.companions").with("files", attached.missing()));
         } else if (moving.isEmpty()) {
             report(file, attached);
         } else if (waited >= rules.arrival().companionWait().toMillis()) {
-            waits(file, moving.get().entry().name() + " to stop changing");
+            waits(
+                    file,
+                    Message.of("wait.changing")
+                            .with("file", moving.get().entry().name()));
         }
     }
 
@@ -249,7 +251,7 @@ final class FileCompleteness {
         }
     }
 
-    private void waits(Found file, String reason) {
+    private void waits(Found file, Message reason) {
         scan.waiting(rules.dataset(), file.key(), file.path(), file.entry(), reason);
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.job.arrival;
 
+import io.landfall.contract.message.Message;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -28,12 +29,9 @@ final class FirstBytes {
     }
 
     /** Returns why the file is incomplete if it can still become this format; otherwise empty. */
-    Optional<String> missingStart(String format, int... mark) {
+    Optional<Message> missingStart(String format, int... mark) {
         boolean comes = mayBecome(mark) && (bytes.length < SHORTEST || isUnwritten());
-        return comes
-                ? Optional.of(
-                        "it does not start like a " + format + " file; the upload is not finished or was interrupted")
-                : Optional.empty();
+        return comes ? Optional.of(Message.of("incomplete.start").with("format", format)) : Optional.empty();
     }
 
     /** The sign that must end a JSON document which starts like this; empty if it is none. */

@@ -1,7 +1,7 @@
 package io.landfall.job.arrival;
 
 import io.landfall.contract.dataset.Companion;
-import io.landfall.contract.event.EventData.FileArrived;
+import io.landfall.contract.message.Message;
 import io.landfall.job.arrival.FolderRules.Role;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -187,7 +187,7 @@ final class FolderScan {
             long wait = rules.arrival().companionWait().toMillis();
             if (!hasData && standing && scan.now() - KnownFileState.since(side.known()) >= wait) {
                 scan.waits(side.known());
-                scan.waiting(dataset, side.key(), side.path(), side.entry(), FileArrived.DATA_FILE);
+                scan.waiting(dataset, side.key(), side.path(), side.entry(), Message.of("wait.data-file"));
             }
         }
     }

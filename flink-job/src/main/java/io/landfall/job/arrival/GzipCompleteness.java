@@ -1,5 +1,6 @@
 package io.landfall.job.arrival;
 
+import io.landfall.contract.message.Message;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +18,6 @@ final class GzipCompleteness {
     private static final int BLOCK = 64 << 10;
     private static final int SHORTEST_GZIP = 18;
     private static final long MOST_EXPANSION = 1032;
-    private static final String CUT = "; the upload is not finished or was interrupted";
 
     private GzipCompleteness() {}
 
@@ -25,19 +25,19 @@ final class GzipCompleteness {
      * Unpacks a small file. For a larger one, checks that the uncompressed length at its end is plausible. Damaged data
      * counts as complete, because waiting would not help.
      */
-    static Optional<String> gzip(RandomAccessBytes file) throws IOException {
+    static Optional<Message> gzip(RandomAccessBytes file) throws IOException {
         if (file.length() < SHORTEST_GZIP) {
-            return Optional.of("it is shorter than any gzip file" + CUT);
+            return Optional.of(Message.of("incomplete.gzip-short"));
         }
         if (file.length() <= UNPACKED_FOR_PROOF) {
             return unpacked(file);
         }
         long unpacked = file.at(file.length() - 4, 4).getInt() & 0xffffffffL;
         boolean possible = unpacked <= file.length() * MOST_EXPANSION;
-        return possible ? Optional.empty() : Optional.of("it does not end like a gzip file" + CUT);
+        return possible ? Optional.empty() : Optional.of(Message.of("incomplete.gzip-end"));
     }
 
-    private static Optional<String> unpacked(RandomAccessBytes file) throws IOException {
+    private static Optional<Message> unpacked(RandomAccessBytes file) throws IOException {
         file.channel().position(0);
         InputStream in = Channels.newInputStream(file.channel());
         try {
@@ -49,10 +49,10 @@ final class GzipCompleteness {
             }
             return Optional.empty();
         } catch (EOFException e) {
-            return Optional.of("its gzip data is cut off" + CUT);
+            return Optional.of(Message.of("incomplete.gzip-cut"));
         } catch (ZipException e) {
             boolean reserved = file.at(file.length() - Long.BYTES, Long.BYTES).getLong() == 0;
-            return reserved ? Optional.of("its end is not written yet" + CUT) : Optional.empty();
+            return reserved ? Optional.of(Message.of("incomplete.unwritten")) : Optional.empty();
         }
     }
 }

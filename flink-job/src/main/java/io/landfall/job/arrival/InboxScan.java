@@ -1,5 +1,6 @@
 package io.landfall.job.arrival;
 
+import io.landfall.contract.message.Message;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.arrival.ArrivalNotice.WaitingFile;
 import java.io.IOException;
@@ -165,15 +166,15 @@ final class InboxScan {
     }
 
     /** Reports that a file waits, unless that was already reported with the same reason. */
-    void waiting(String dataset, FileKey key, String path, Inbox.Entry entry, String reason) {
+    void waiting(String dataset, FileKey key, String path, Inbox.Entry entry, Message reason) {
         long file = memory.get(dataset, key);
-        if (KnownFileState.reason(file) == KnownFileState.reasonOf(reason) || !memory.hasRoom()) {
+        if (KnownFileState.reason(file) == KnownFileState.reasonOf(reason.english()) || !memory.hasRoom()) {
             return;
         }
         memory.reportWaiting(
                 dataset,
                 key,
-                reason,
+                reason.english(),
                 new WaitingFile(dataset, path, entry.bytes(), modified(entry), reason, instant()));
     }
 

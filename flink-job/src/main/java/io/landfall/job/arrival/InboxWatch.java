@@ -1,6 +1,7 @@
 package io.landfall.job.arrival;
 
 import io.landfall.contract.event.EventData.MountState;
+import io.landfall.contract.message.Message;
 import io.landfall.job.arrival.InboxScan.Patience;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -132,7 +133,7 @@ final class InboxWatch {
         long errors = scan.errors() + (mount.state() == MountState.DEAD ? 1 : 0);
         return new ScanReport(
                 mount.state(),
-                mount.detail() + unlisted(scan),
+                withUnlisted(mount.detail(), scan),
                 memory.size(),
                 scan.waiting(),
                 scan.longestWait(),
@@ -148,7 +149,7 @@ final class InboxWatch {
         }
     }
 
-    private record Mount(MountState state, String detail) {}
+    private record Mount(MountState state, Message detail) {}
 
     private Mount look() {
         Inbox.Root root;
@@ -160,37 +161,34 @@ final class InboxWatch {
         answered();
         sentinelSeen |= root.sentinel();
         if (root.empty()) {
-            return new Mount(
-                    MountState.EMPTY,
-                    names.inbox() + " exists but is empty: mount it, or create the datasets' folders in it");
+            return new Mount(MountState.EMPTY, Message.of("inbox.empty").with("path", names.inbox()));
         }
         if (names.sentinel().isEmpty() || root.sentinel()) {
-            return new Mount(MountState.LIVE, names.inbox() + " answers");
+            return new Mount(MountState.LIVE, Message.of("inbox.live").with("path", names.inbox()));
         }
         String path = names.inbox() + "/" + names.sentinel();
         if (sentinelSeen) {
-            return new Mount(
-                    MountState.EMPTY,
-                    path + " is missing: mount the inbox again, or create this empty file again if it is mounted");
+            return new Mount(MountState.EMPTY, Message.of("inbox.sentinel-gone").with("sentinel", path));
         }
         return new Mount(
                 MountState.LIVE,
-                names.inbox() + " responds; create the empty file " + path
-                        + ", so that Landfall can distinguish an unmounted inbox from an empty one");
+                Message.of("inbox.no-sentinel").with("path", names.inbox()).with("sentinel", path));
     }
 
-    private String dead(IOException failure) {
+    private Message dead(IOException failure) {
         if (failure instanceof NoSuchFileException || failure instanceof NotDirectoryException) {
-            return names.inbox() + " does not exist: mount it again";
+            return Message.of("inbox.gone").with("path", names.inbox());
         }
         if (failure instanceof AccessDeniedException) {
-            return names.inbox() + " can't be listed: permission denied; let Landfall's user read it";
+            return Message.of("inbox.denied").with("path", names.inbox());
         }
-        return names.inbox() + " does not respond (" + InboxScan.why(failure) + "): mount it again";
+        return Message.of("inbox.dead").with("path", names.inbox()).with("error", InboxScan.why(failure));
     }
 
-    private static String unlisted(InboxScan scan) {
-        return scan.unlisted().isEmpty() ? "" : "; can't list " + String.join("; ", scan.unlisted());
+    private static Message withUnlisted(Message state, InboxScan scan) {
+        return scan.unlisted().isEmpty()
+                ? state
+                : Message.of("inbox.unlisted").with("state", state).with("folders", scan.unlisted());
     }
 
     private Mount scanLive(InboxScan scan) {

@@ -1,6 +1,7 @@
 package io.landfall.job.arrival;
 
 import io.landfall.contract.event.EventData.MountState;
+import io.landfall.contract.message.Message;
 import io.landfall.job.arrival.ArrivalNotice.MountSeen;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,8 +18,8 @@ final class MountStateTracker {
 
     private final Duration silence;
     private @Nullable MountState reported;
-    private @Nullable String detail;
-    private String newDetail = "";
+    private @Nullable Message detail;
+    private Message newDetail = Message.NONE;
     private int steady;
 
     /**
@@ -59,14 +60,10 @@ final class MountStateTracker {
         if (reported == MountState.STALE || quiet.compareTo(silence) <= 0) {
             return Optional.empty();
         }
-        return notice(
-                MountState.STALE,
-                "the inbox has not responded for " + quiet.toSeconds()
-                        + " s: check the mount; files that arrive in the meantime are found when it responds again",
-                now);
+        return notice(MountState.STALE, Message.of("inbox.stale").with("seconds", quiet.toSeconds()), now);
     }
 
-    private Optional<MountSeen> notice(MountState state, String what, Instant at) {
+    private Optional<MountSeen> notice(MountState state, Message what, Instant at) {
         reported = state;
         detail = what;
         newDetail = what;

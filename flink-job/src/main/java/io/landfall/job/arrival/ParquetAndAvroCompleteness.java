@@ -1,5 +1,6 @@
 package io.landfall.job.arrival;
 
+import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -12,28 +13,27 @@ final class ParquetAndAvroCompleteness {
     private static final int SYNC = 16;
     private static final int AVRO_HEADER = 1 << 20;
     private static final int VARINT_BYTES = 10;
-    private static final String CUT = "; the upload is not finished or was interrupted";
 
     private ParquetAndAvroCompleteness() {}
 
     /** Checks for the magic bytes at both ends, and for a footer that fits between them. */
-    static Optional<String> parquet(RandomAccessBytes file) throws IOException {
+    static Optional<Message> parquet(RandomAccessBytes file) throws IOException {
         int shortest = 3 * MARK;
         boolean plain = file.has(0, 'P', 'A', 'R', '1') && file.has(file.length() - MARK, 'P', 'A', 'R', '1');
         boolean encrypted = file.has(0, 'P', 'A', 'R', 'E') && file.has(file.length() - MARK, 'P', 'A', 'R', 'E');
         if (file.length() < shortest || !(plain || encrypted)) {
-            return Optional.of("it does not start and end with PAR1" + CUT);
+            return Optional.of(Message.of("incomplete.parquet-marks"));
         }
         int footer = file.at(file.length() - 2 * MARK, MARK).getInt();
         return footer > 0 && footer <= file.length() - shortest
                 ? Optional.empty()
-                : Optional.of("its Parquet footer does not fit into it" + CUT);
+                : Optional.of(Message.of("incomplete.parquet-footer"));
     }
 
     /** Checks for the magic bytes at the start, and for the sync marker at the end, which closes every block. */
-    static Optional<String> avro(RandomAccessBytes file) throws IOException {
+    static Optional<Message> avro(RandomAccessBytes file) throws IOException {
         if (!file.has(0, 'O', 'b', 'j', 1)) {
-            return Optional.of("it does not start like an Avro file" + CUT);
+            return Optional.of(Message.of("incomplete.avro-start"));
         }
         byte[] head = file.first(AVRO_HEADER);
         ByteBuffer header = ByteBuffer.wrap(head).position(MARK);
@@ -42,12 +42,10 @@ final class ParquetAndAvroCompleteness {
             byte[] sync = new byte[SYNC];
             header.get(sync);
             byte[] end = file.at(file.length() - SYNC, SYNC).array();
-            return Arrays.equals(sync, end)
-                    ? Optional.empty()
-                    : Optional.of("it does not end with the sync marker of an Avro block" + CUT);
+            return Arrays.equals(sync, end) ? Optional.empty() : Optional.of(Message.of("incomplete.avro-end"));
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             boolean longer = file.length() > head.length;
-            return longer ? Optional.empty() : Optional.of("it ends within its Avro header" + CUT);
+            return longer ? Optional.empty() : Optional.of(Message.of("incomplete.avro-header"));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.landfall.job.arrival;
 
 import io.landfall.contract.event.EventData.MountState;
+import io.landfall.contract.message.Message;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -18,7 +19,7 @@ import java.time.Instant;
  */
 record ScanReport(
         MountState mount,
-        String detail,
+        Message detail,
         long present,
         long waiting,
         Duration longestWait,

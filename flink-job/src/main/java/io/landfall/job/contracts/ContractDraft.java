@@ -108,7 +108,7 @@ record ContractDraft(String yaml, DatasetContract contract, ContractTrial trial)
                 .flatMap(violation -> violation.examples().stream())
                 .sorted(Comparator.comparingLong(RejectedRow::line))
                 .limit(MOST_REJECTS)
-                .map(row -> new RejectedLine(row.line(), row.reason()))
+                .map(row -> new RejectedLine(row.line(), row.coded()))
                 .toList();
         return new ProposedContract(
                 contract.dataset(),

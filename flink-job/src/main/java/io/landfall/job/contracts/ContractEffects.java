@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.contracts.ContractTrial.SourceFile;
@@ -11,11 +12,10 @@ import io.landfall.job.landing.Hdfs;
 import io.landfall.job.landing.PinnedContracts;
 import io.landfall.job.validation.RejectedRow;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -29,7 +29,7 @@ public final class ContractEffects {
     private long files;
     private long rows;
     private long changed;
-    private String firstChanged = "";
+    private Message firstChanged = Message.NONE;
     private final Map<String, Example> rejected = new TreeMap<>();
     private final Map<String, Example> accepted = new TreeMap<>();
 
@@ -52,21 +52,24 @@ public final class ContractEffects {
      * @param most number of files
      * @param longest length of the longest file that is read
      */
-    public void compare(DatasetContract contract, int most, long longest, PrintStream out) throws IOException {
+    public Message compare(DatasetContract contract, int most, long longest) throws IOException {
         List<LedgerEntry> newest = hdfs.ledger().counting(contract.dataset()).stream()
                 .filter(entry -> entry.raw().isPresent() && entry.bytes() <= longest)
                 .sorted(Comparator.comparing(ContractEffects::arrivedAt).reversed())
                 .limit(most)
                 .toList();
+        List<Message> lines = new ArrayList<>();
         for (LedgerEntry entry : newest) {
             try {
                 compare(contract, entry);
             } catch (UnreadableFileException e) {
-                out.println(UntrustedText.line(entry.file().name(), LONGEST_REASON) + ": would be refused: "
-                        + UntrustedText.message(e.explanation()));
+                lines.add(Message.of("try.refused")
+                        .with("file", UntrustedText.line(entry.file().name(), LONGEST_REASON))
+                        .with("reason", e.coded().shortened()));
             }
         }
-        print(out);
+        lines.addAll(summary());
+        return Message.of("common.lines").with("lines", lines);
     }
 
     private static Instant arrivedAt(LedgerEntry entry) {
@@ -104,43 +107,40 @@ public final class ContractEffects {
         });
         for (int row = 1; row <= next.rows(); row++) {
             if (next.differs(old, row)) {
-                firstChanged = changed == 0 ? name + ", row " + row : firstChanged;
+                firstChanged = changed == 0
+                        ? Message.of("try.first-changed")
+                                .with("file", UntrustedText.line(name, LONGEST_REASON))
+                                .with("row", row)
+                        : firstChanged;
                 changed++;
             }
         }
     }
 
-    private void print(PrintStream out) {
-        out.printf(
-                Locale.ROOT,
-                "%,d rows in %,d file%s, against the contracts that they were judged by:%n",
-                rows,
-                files,
-                files == 1 ? "" : "s");
-        print(out, "would be rejected", rejected);
-        print(out, "would no longer be rejected", accepted);
-        out.printf(
-                Locale.ROOT,
-                "  %,d would get other values%s%n",
-                changed,
-                changed == 0 ? "" : ", first " + UntrustedText.line(firstChanged, LONGEST_REASON));
+    private List<Message> summary() {
+        List<Message> lines = new ArrayList<>();
+        lines.add(Message.of("try.compared").with("rows", rows).with("files", files));
+        lines.add(Message.of("try.rejected").with("rows", sum(rejected)));
+        lines.addAll(examples(rejected));
+        lines.add(Message.of("try.accepted").with("rows", sum(accepted)));
+        lines.addAll(examples(accepted));
+        lines.add(Message.of("try.changed").with("rows", changed).with("first", firstChanged));
+        return lines;
     }
 
-    private static void print(PrintStream out, String what, Map<String, Example> rules) {
-        out.printf(
-                Locale.ROOT,
-                "  %,d %s%n",
-                rules.values().stream().mapToLong(Example::rows).sum(),
-                what);
-        rules.values().stream()
+    private static long sum(Map<String, Example> rules) {
+        return rules.values().stream().mapToLong(Example::rows).sum();
+    }
+
+    private static List<Message> examples(Map<String, Example> rules) {
+        return rules.values().stream()
                 .sorted(Comparator.comparingLong(Example::rows).reversed())
                 .limit(MOST_RULES)
-                .forEach(example -> out.printf(
-                        Locale.ROOT,
-                        "    %,d: %s, line %d: %s%n",
-                        example.rows(),
-                        UntrustedText.line(example.file(), LONGEST_REASON),
-                        example.first().line(),
-                        UntrustedText.line(example.first().first().reason(), LONGEST_REASON)));
+                .map(example -> Message.of("try.example")
+                        .with("rows", example.rows())
+                        .with("file", UntrustedText.line(example.file(), LONGEST_REASON))
+                        .with("line", example.first().line())
+                        .with("reason", example.first().first().reason().onOneLine(LONGEST_REASON)))
+                .toList();
     }
 }

@@ -8,6 +8,7 @@ import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.form.InvalidFormException;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.source.UnreadableFileException;
@@ -232,8 +233,9 @@ public final class ContractTools {
             if (!last.matches("[1-9]\\d{0,5}")) {
                 throw new WrongInputException("--last " + last + ": must be a number of files, such as 30");
             }
-            new ContractEffects(Hdfs.connect(context.hdfs()))
-                    .compare(contract, Integer.parseInt(last), Long.MAX_VALUE, context.out());
+            Message effects = new ContractEffects(Hdfs.connect(context.hdfs()))
+                    .compare(contract, Integer.parseInt(last), Long.MAX_VALUE);
+            context.out().println(effects.english());
             return;
         }
         tryFiles(contract, tried, 1);

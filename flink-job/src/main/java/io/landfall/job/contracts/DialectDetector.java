@@ -3,6 +3,7 @@ package io.landfall.job.contracts;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.CsvDialect.HeaderLayout;
 import io.landfall.contract.dataset.CsvDialect.Trailer;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.contracts.TextSample.Kind;
@@ -80,7 +81,7 @@ final class DialectDetector {
             best = other.likelihood(DELIMITERS) > best.likelihood(DELIMITERS) ? other : best;
         }
         if (best.rows().isEmpty()) {
-            throw new UnreadableFileException("empty", "the file has no rows; a contract can't be drafted from it");
+            throw new UnreadableFileException("empty", Message.of("draft.no-rows"));
         }
         if (best.likelihood(DELIMITERS) < LEAST_LIKELY) {
             best = TextSample.of(text, '\u0001'); // one column
@@ -91,7 +92,7 @@ final class DialectDetector {
     /** Finds the header in the first rows of a sheet, whose numbers and times have types. */
     static Detected detect(TextSample sheet, Questions questions) throws UnreadableFileException {
         if (sheet.rows().isEmpty()) {
-            throw new UnreadableFileException("empty", "the file has no rows; a contract can't be drafted from it");
+            throw new UnreadableFileException("empty", Message.of("draft.no-rows"));
         }
         DialectDetector detector = new DialectDetector(sheet, questions);
         Row top = sheet.rows().get(detector.first);

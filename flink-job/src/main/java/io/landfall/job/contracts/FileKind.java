@@ -1,6 +1,7 @@
 package io.landfall.job.contracts;
 
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.message.Message;
 import io.landfall.format.container.Container;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.UnreadableFileException;
@@ -27,12 +28,12 @@ record FileKind(FileFormat format, String rows, String stem, String extension, S
     private static final int HEAD = 4_096;
 
     /** What people take for tables, by how it begins. */
-    private static final Map<String, String> NO_TABLES = Map.of(
-            "<?xml", "XML",
-            "<!doctype", "a web page",
-            "<html", "a web page",
-            "%pdf", "a PDF",
-            "{\\rtf", "a text with formats");
+    private static final Map<String, Message> NO_TABLES = Map.of(
+            "<?xml", Message.text("XML"),
+            "<!doctype", Message.of("draft.web-page"),
+            "<html", Message.of("draft.web-page"),
+            "%pdf", Message.of("draft.pdf"),
+            "{\\rtf", Message.of("draft.rich-text"));
 
     private static final Pattern NAME = Pattern.compile("(.+?)(?:\\.([^.]+?))?(\\.(?i:gz|zst|bz2|zip))?");
 
@@ -86,11 +87,10 @@ record FileKind(FileFormat format, String rows, String stem, String extension, S
             return FileFormat.AVRO;
         }
         String text = head.replaceAll("[^\\x21-\\x7E]", "");
-        for (Map.Entry<String, String> other : NO_TABLES.entrySet()) {
+        for (Map.Entry<String, Message> other : NO_TABLES.entrySet()) {
             if (text.toLowerCase(Locale.ROOT).startsWith(other.getKey())) {
                 throw new UnreadableFileException(
-                        "no-table",
-                        "it is " + other.getValue() + ", and no table; save the table in it as XLSX, CSV or JSON");
+                        "no-table", Message.of("draft.no-table").with("kind", other.getValue()));
             }
         }
         if (text.startsWith("[{")) {

@@ -2,6 +2,7 @@ package io.landfall.job.contracts;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.landfall.contract.message.Message;
 import io.landfall.format.json.JsonRecordDecoder;
 import io.landfall.format.record.RecordSink;
 import java.io.IOException;
@@ -82,7 +83,7 @@ final class JsonFields implements RecordSink {
     }
 
     @Override
-    public void malformed(long line, String rule, String reason, byte[] raw, int offset, int length) {
+    public void malformed(long line, String rule, Message reason, byte[] raw, int offset, int length) {
         // the trial of the draft reports it
     }
 }

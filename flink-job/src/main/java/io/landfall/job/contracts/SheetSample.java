@@ -1,5 +1,6 @@
 package io.landfall.job.contracts;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.record.RecordSink;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ final class SheetSample implements RecordSink {
     }
 
     @Override
-    public void malformed(long lineOfRow, String rule, String reason, byte[] raw, int offset, int length) {
+    public void malformed(long lineOfRow, String rule, Message reason, byte[] raw, int offset, int length) {
         // It says nothing of the header.
     }
 }

@@ -3,6 +3,7 @@ package io.landfall.job.contracts;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.NearestName;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
  * @param dataset its name
  * @param differences of their columns, in words; none if they have the same
  */
-record SimilarContract(String dataset, List<String> differences) {
+record SimilarContract(String dataset, List<Message> differences) {
     /** Two datasets with at least this share of their columns in common may be the same. */
     private static final double LEAST_COMMON = 0.6;
 
@@ -52,19 +53,22 @@ record SimilarContract(String dataset, List<String> differences) {
         return contract.columns().stream().map(Column::source).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    private static List<String> differences(Set<String> found, Set<String> declared) {
-        List<String> differences = new ArrayList<>();
+    private static List<Message> differences(Set<String> found, Set<String> declared) {
+        List<Message> differences = new ArrayList<>();
         Set<String> unexpected = new LinkedHashSet<>(found);
         unexpected.removeAll(declared);
         for (String name : declared) {
             if (!found.contains(name)) {
                 Optional<String> instead = NearestName.of(name, unexpected);
                 instead.ifPresent(unexpected::remove);
-                differences.add(shown(name)
-                        + instead.map(other -> " is called " + shown(other)).orElse(" is missing"));
+                differences.add(instead.map(other -> Message.of("draft.column-renamed")
+                                .with("column", shown(name))
+                                .with("found", shown(other)))
+                        .orElse(Message.of("draft.column-missing").with("column", shown(name))));
             }
         }
-        unexpected.forEach(name -> differences.add(shown(name) + " is new"));
+        unexpected.forEach(
+                name -> differences.add(Message.of("draft.column-new").with("column", shown(name))));
         return differences;
     }
 
@@ -73,13 +77,14 @@ record SimilarContract(String dataset, List<String> differences) {
     }
 
     /** Such as "like climate-daily, but 'tmax' is missing". */
-    String inWords() {
+    Message inWords() {
         if (differences.isEmpty()) {
-            return "with the same columns as " + dataset;
+            return Message.of("draft.same-columns").with("dataset", dataset);
         }
         int more = differences.size() - NAMED;
-        return "like " + dataset + ", but "
-                + String.join(", ", differences.subList(0, Math.min(NAMED, differences.size())))
-                + (more > 0 ? " and " + more + " more differences" : "");
+        return Message.of("draft.similar")
+                .with("dataset", dataset)
+                .with("differences", differences.subList(0, Math.min(NAMED, differences.size())))
+                .with("more", more > 0 ? Message.of("draft.more-differences").with("count", more) : Message.NONE);
     }
 }

@@ -89,7 +89,7 @@ final class SqlTrial {
             Optional<Failure> failure = result.failure();
             if (failure.isPresent()) {
                 throw new UnreadableFileException(
-                        failure.get().reason(), failure.get().message());
+                        failure.get().reason(), failure.get().coded());
             }
             List<Part> parts = result.ranges().stream()
                     .flatMap(range -> range.parts().stream())

@@ -87,7 +87,7 @@ record ToolContext(
                     violation.rows(),
                     violation.rows() == 1 ? "," : "s, first",
                     violation.first().line(),
-                    UntrustedText.line(violation.first().first().reason(), LONGEST_REASON));
+                    UntrustedText.line(violation.first().first().reason().english(), LONGEST_REASON));
             violation.examples().stream()
                     .skip(1)
                     .limit(examples - 1L)
@@ -95,7 +95,7 @@ record ToolContext(
                             Locale.ROOT,
                             "      line %d: %s%n",
                             row.line(),
-                            UntrustedText.line(row.first().reason(), LONGEST_REASON)));
+                            UntrustedText.line(row.first().reason().english(), LONGEST_REASON)));
         }
         if (trial.violations().size() > MOST_VIOLATIONS) {
             stream.println("  and " + (trial.violations().size() - MOST_VIOLATIONS) + " other rules");

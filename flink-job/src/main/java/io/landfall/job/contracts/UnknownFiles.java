@@ -7,6 +7,7 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -64,9 +64,13 @@ final class UnknownFiles {
         String folder = slash < 0 ? "" : file.name().substring(0, slash);
         DatasetContract near = inForce.get(folder);
         if (near != null) {
-            String patterns = String.join(" or ", near.arrival().include());
+
             return Optional.of(waiting(
-                    file, folder, "a name that matches " + patterns + ", as all files in the folder " + folder));
+                    file,
+                    folder,
+                    Message.of("wait.name")
+                            .with("patterns", near.arrival().include())
+                            .with("folder", folder)));
         }
         String dataset = CleanNames.dataset(slash < 0 ? FileKind.stem(file.name()) : folder);
         if (inForce.containsKey(dataset)) {
@@ -75,7 +79,7 @@ final class UnknownFiles {
             return isMoved
                     ? Optional.empty()
                     : Optional.of(waiting(
-                            file, Layout.NO_DATASET, "a folder: move it into " + dataset + " if it belongs there"));
+                            file, Layout.NO_DATASET, Message.of("wait.folder").with("dataset", dataset)));
         }
         if (!folder.isEmpty() && YAML.matcher(file.name()).find()) {
             // No table. If the contract that comes does not name it as a companion, it is reported then.
@@ -93,8 +97,7 @@ final class UnknownFiles {
                 return waiting(
                         file,
                         Layout.NO_DATASET,
-                        "a contract; " + MOST_PROPOSALS
-                                + " proposed contracts wait already, accept some of them first");
+                        Message.of("wait.many-proposals").with("proposals", MOST_PROPOSALS));
             }
             return proposeNew(file, folder, dataset, inForce);
         }
@@ -104,7 +107,7 @@ final class UnknownFiles {
     private StageEvent proposeNew(UnknownFile file, String folder, String dataset, Map<String, DatasetContract> inForce)
             throws IOException {
         if (file.bytes() > MOST_BYTES) {
-            return waiting(file, Layout.NO_DATASET, "a contract; it is too long to propose one by itself");
+            return waiting(file, Layout.NO_DATASET, Message.of("wait.too-long-to-propose"));
         }
         ContractDraft draft;
         ChosenAnswers questions = new ChosenAnswers(List.of(), Map.of());
@@ -117,21 +120,24 @@ final class UnknownFiles {
         Optional<SimilarContract> similar = SimilarContract.of(draft.contract(), inForce.values());
         if (similar.filter(other -> other.differences().isEmpty()).isPresent()) {
             String other = similar.get().dataset();
-            return waiting(file, Layout.NO_DATASET, "a folder: it has the columns of " + other + "; move it there");
+            return waiting(
+                    file, Layout.NO_DATASET, Message.of("wait.same-columns").with("dataset", other));
         }
         ProposedContract proposed = draft.proposed(file.name(), questions.asked(), Map.of(), List.of());
         hdfs.write(Layout.draft(dataset), Json.bytes(proposed));
         return proposed(file, folder, proposed, similar);
     }
 
-    private static String notReadable(Exception why, Set<String> datasets) {
+    private static Message notReadable(Exception why, Set<String> datasets) {
         if (why instanceof UnreadableFileException unreadable) {
-            return "a table that can be read: " + unreadable.explanation();
+            return Message.of("wait.table").with("reason", unreadable.coded());
         }
         List<String> names = datasets.stream().limit(MOST_DATASETS).toList();
-        return "another place: no dataset takes it, and no contract can be proposed: " + why.getMessage()
-                + (names.isEmpty() ? "" : "; the inbox has the folders " + String.join(", ", names))
-                + (datasets.size() > MOST_DATASETS ? " and others" : "");
+        Message place = Message.of("wait.other-place").with("error", why.getMessage());
+        Message folders = datasets.size() > MOST_DATASETS
+                ? Message.of("inbox.some-folders").with("folders", names)
+                : Message.of("inbox.folders").with("folders", names);
+        return names.isEmpty() ? place : Message.all(List.of(place, folders));
     }
 
     private StageEvent proposed(
@@ -143,26 +149,25 @@ final class UnknownFiles {
                 && proposed.files().size() < MOST_FILES) {
             hdfs.write(Layout.draft(proposed.dataset()), Json.bytes(proposed.withFile(file.name())));
         }
-        String reason = String.format(
-                Locale.ROOT,
-                FileArrived.PROPOSED + "%s' takes the proposed one, which accepts %,d of %,d rows%s",
-                proposed.dataset(),
-                proposed.passing(),
-                proposed.rows(),
-                similar.map(other -> " (" + other.inWords() + ")").orElse(""));
+        Message reason = Message.of("wait.contract")
+                .with("dataset", proposed.dataset())
+                .with("passing", proposed.passing())
+                .with("rows", proposed.rows())
+                .with(
+                        "similar",
+                        similar.map(other -> Message.of("common.aside").with("message", other.inWords()))
+                                .orElse(Message.NONE));
         return waiting(file, proposed.dataset(), reason);
     }
 
     /** The event has the file's later name in its dataset, so that all it waits for and goes through is about one file. */
-    private static StageEvent waiting(UnknownFile file, String dataset, String reason) {
+    private static StageEvent waiting(UnknownFile file, String dataset, Message reason) {
         String name = dataset.equals(Layout.NO_DATASET)
                 ? file.name()
                 : file.name().substring(file.name().indexOf('/') + 1);
         FileRef ref = new FileRef(dataset, FileRef.idOf(dataset, name), 1, name);
         LOG.info("{} waits for {}", file.name(), reason);
         return StageEvent.ofFile(
-                ref,
-                file.seenAt(),
-                new FileArrived(ref, file.bytes(), file.modified(), ArrivalState.WAITING, Optional.of(reason)));
+                ref, file.seenAt(), new FileArrived(ref, file.bytes(), file.modified(), ArrivalState.WAITING, reason));
     }
 }

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.contract.store.ProposedContract;
@@ -38,7 +39,7 @@ final class AcceptContract implements Verb {
         Optional<ProposedContract> proposed = proposals.find(dataset);
         if (proposed.isEmpty()) {
             if (contracts.of(dataset).isPresent()) {
-                return Answer.done(dataset + " has a contract already: nothing to do");
+                return Answer.done(Message.of("command.accept.before").with("dataset", dataset));
             }
             throw proposals.none(dataset);
         }
@@ -54,14 +55,13 @@ final class AcceptContract implements Verb {
                 applying.apply(List.of(document), order.requestedBy());
             }
         } catch (InvalidContractException e) {
-            throw new RefusedException(Order.shortened(String.valueOf(e.getMessage())));
+            throw new RefusedException(Message.text(Order.shortened(String.valueOf(e.getMessage()))));
         }
         inbox.move(dataset, proposed.get().files());
         hdfs.delete(Layout.draft(dataset));
         if (!isNew) {
-            return Answer.done(dataset + " keeps its contract; the proposed one is discarded");
+            return Answer.done(Message.of("command.accept.kept").with("dataset", dataset));
         }
-        return Answer.done(dataset
-                + " has a contract now; its files are processed, and new ones belong into the folder " + dataset);
+        return Answer.done(Message.of("command.accept.done").with("dataset", dataset));
     }
 }

@@ -2,6 +2,7 @@ package io.landfall.job.control;
 
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.message.Message;
 import io.landfall.job.landing.Claim;
 import java.util.List;
 
@@ -13,26 +14,26 @@ import java.util.List;
  * @param claims files that it has processed again
  * @param events of files that it closed
  */
-record Answer(Outcome outcome, String message, List<Claim> claims, List<StageEvent> events) {
+record Answer(Outcome outcome, Message message, List<Claim> claims, List<StageEvent> events) {
     /** Copies the lists. */
     Answer {
         claims = List.copyOf(claims);
         events = List.copyOf(events);
     }
 
-    static Answer of(Outcome outcome, String message) {
+    static Answer of(Outcome outcome, Message message) {
         return new Answer(outcome, message, List.of(), List.of());
     }
 
-    static Answer done(String message) {
+    static Answer done(Message message) {
         return of(Outcome.DONE, message);
     }
 
-    static Answer refused(String message) {
+    static Answer refused(Message message) {
         return of(Outcome.REFUSED, message);
     }
 
-    static Answer failed(String message) {
+    static Answer failed(Message message) {
         return of(Outcome.FAILED, message);
     }
 }

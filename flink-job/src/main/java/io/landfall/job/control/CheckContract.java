@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.ContractSql;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.store.CandidateContracts;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.job.landing.Hdfs;
@@ -31,11 +32,11 @@ final class CheckContract implements Verb {
         load(dataset, candidates, contracts);
         DatasetContract contract = contracts.get(dataset);
         if (contract == null) {
-            throw new RefusedException("it has no contract");
+            throw new RefusedException(Message.of("try.no-contract"));
         }
         return SqlCheck.problem(contract, contracts)
-                .map(problem -> Answer.failed(problem.toString()))
-                .orElseGet(() -> Answer.done("no mistakes"));
+                .map(problem -> Answer.failed(Message.text(problem.toString())))
+                .orElseGet(() -> Answer.done(Message.of("sql.no-mistakes")));
     }
 
     /** Loads the contract of a dataset, and those of all datasets that it reads. */

@@ -3,6 +3,7 @@ package io.landfall.job.control;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
+import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.FileHistory;
 import java.io.IOException;
@@ -48,14 +49,13 @@ record ChosenFiles(
                 order.isOn("olderContracts"));
         boolean many = chosen.days() || chosen.contract.isPresent() || chosen.older;
         if (chosen.fileId.isPresent() && many) {
-            throw new RefusedException("a file id leaves nothing to choose: leave out days and contract");
+            throw new RefusedException(Message.of("command.choice.id-and-more"));
         }
         if (chosen.fileId.isEmpty() && !many) {
-            throw new RefusedException(
-                    order.verb() + " needs to know which files: one by its id, or those of some days (from, to)");
+            throw new RefusedException(Message.of("command.choice.missing").with("verb", order.verb()));
         }
         if (chosen.contract.isPresent() && chosen.older) {
-            throw new RefusedException("contractSha256 and olderContracts exclude each other: leave one out");
+            throw new RefusedException(Message.of("command.choice.two-contracts"));
         }
         return chosen;
     }
@@ -73,15 +73,16 @@ record ChosenFiles(
     }
 
     /** In words, after "of" the dataset. */
-    String inWords() {
-        List<String> words = new ArrayList<>();
-        from.ifPresent(day -> words.add("from " + day));
-        to.ifPresent(day -> words.add("to " + day));
-        contract.ifPresent(sha256 -> words.add("under contract " + sha256));
+    Message inWords() {
+        List<Message> words = new ArrayList<>();
+        from.ifPresent(day -> words.add(Message.of("command.choice.from").with("day", day)));
+        to.ifPresent(day -> words.add(Message.of("command.choice.to").with("day", day)));
+        contract.ifPresent(
+                sha256 -> words.add(Message.of("command.choice.contract").with("sha256", sha256)));
         if (older) {
-            words.add("under older contracts");
+            words.add(Message.of("command.choice.older"));
         }
-        return String.join(" ", words);
+        return Message.of("common.words").with("words", words);
     }
 
     /**
@@ -103,8 +104,8 @@ record ChosenFiles(
                 found.add(file.getKey());
             }
             if (found.size() > MOST) {
-                throw new RefusedException("these are more than " + MOST + " files of " + dataset
-                        + ", the most for one command; choose fewer days");
+                throw new RefusedException(
+                        Message.of("command.choice.too-many").with("max", MOST).with("dataset", dataset));
             }
         }
         return found;

@@ -1,5 +1,6 @@
 package io.landfall.job.control;
 
+import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -22,8 +23,9 @@ final class CleanUp implements Verb {
     public Answer carryOut(Order order) throws IOException, RefusedException {
         Duration older = order.duration("older").orElse(age);
         if (older.compareTo(Janitor.YOUNGEST) < 0) {
-            throw new RefusedException("debris must be at least " + Janitor.YOUNGEST.toMinutes() + "m old, not "
-                    + older.toSeconds() + "s: what is younger may be being written");
+            throw new RefusedException(Message.of("janitor.too-young")
+                    .with("minutes", Janitor.YOUNGEST.toMinutes())
+                    .with("seconds", older.toSeconds()));
         }
         return Answer.done(janitor.sweep(older, order.isOn("dryRun")).inWords());
     }

@@ -5,6 +5,7 @@ import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.Claims;
@@ -67,7 +68,16 @@ final class Control {
     }
 
     /** What was answered to which command. */
-    private record Given(String verb, Map<String, String> arguments, Outcome outcome, String message, Instant at) {}
+    private record Given(
+            String verb, Map<String, String> arguments, Outcome outcome, String message, Instant at, Message coded) {
+        Given {
+            coded = coded.beside(message);
+        }
+
+        Given(String verb, Map<String, String> arguments, Outcome outcome, Message message, Instant at) {
+            this(verb, arguments, outcome, message.english(), at, message);
+        }
+    }
 
     /** Whether a command may take minutes. */
     boolean isLong(Command command) {
@@ -105,26 +115,31 @@ final class Control {
     /** What it claimed or closed is given once more, since it may have been lost with a failure after the answer was kept. */
     private Claims again(StageEvent event, Order order, Given before) throws IOException {
         if (!before.verb().equals(order.verb()) || !before.arguments().equals(order.arguments())) {
-            String message = "the id " + Order.shortened(event.id()) + " was used for another command (" + before.verb()
-                    + " of " + before.at() + "); give this one an id of its own";
+            Message message = Message.of("command.id-used")
+                    .with("id", Order.shortened(event.id()))
+                    .with("verb", before.verb())
+                    .with("time", before.at());
             Given refused = new Given(order.verb(), order.arguments(), Outcome.REFUSED, message, clock.instant());
             return claims(event, refused, Answer.refused(message));
         }
         boolean repeats = verb(order.verb()).changesFiles() && before.outcome() == Outcome.DONE;
-        return claims(event, before, repeats ? carryOut(order) : Answer.done(""));
+        return claims(event, before, repeats ? carryOut(order) : Answer.done(Message.NONE));
     }
 
     private Answer carryOut(Order order) throws IOException {
         try {
             return verb(order.verb()).carryOut(order);
         } catch (RefusedException e) {
-            return Answer.refused(e.message());
+            return Answer.refused(e.coded());
         } catch (FileNotFoundException e) {
-            return Answer.failed(order.verb() + " failed, since a file is missing on HDFS: "
-                    + Order.shortened(String.valueOf(e.getMessage())));
+            return Answer.failed(Message.of("command.file-missing")
+                    .with("verb", order.verb())
+                    .with("error", Order.shortened(String.valueOf(e.getMessage()))));
         } catch (RuntimeException e) {
             // What it stumbled over would be there at every try: the one who asked must know.
-            return Answer.failed(order.verb() + " failed: " + Order.shortened(e.toString()));
+            return Answer.failed(Message.of("command.failed")
+                    .with("verb", order.verb())
+                    .with("error", Order.shortened(e.toString())));
         }
     }
 
@@ -140,6 +155,7 @@ final class Control {
                         receipt.outcome(),
                         receipt.message(),
                         Optional.of(receipt.verb()),
-                        Optional.ofNullable(receipt.arguments().get("dataset"))));
+                        Optional.ofNullable(receipt.arguments().get("dataset")),
+                        receipt.coded()));
     }
 }

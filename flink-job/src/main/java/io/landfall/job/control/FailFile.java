@@ -6,6 +6,7 @@ import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.LedgerEntry.Status;
+import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.event.LedgerEvents;
 import io.landfall.job.landing.Claim;
@@ -15,7 +16,6 @@ import io.landfall.job.landing.Hdfs;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -47,8 +47,9 @@ final class FailFile implements Verb {
         Failure failure = new Failure(
                 STAGE,
                 REASON,
-                "failed by hand by " + Order.shortened(order.requestedBy()) + ": " + why
-                        + "; put a corrected file into the inbox, or process this one again");
+                Message.of("file.failed-by-hand")
+                        .with("user", Order.shortened(order.requestedBy()))
+                        .with("reason", why));
         if (known.open().isEmpty()) {
             return closed(known, dataset, fileId);
         }
@@ -62,7 +63,9 @@ final class FailFile implements Verb {
         LedgerEntry entry = entries.get(0);
         return new Answer(
                 Outcome.DONE,
-                entry.file().name() + ", generation " + generation + ", has failed by hand; none of its rows count",
+                Message.of("command.fail.done")
+                        .with("file", entry.file().name())
+                        .with("generation", generation),
                 List.of(),
                 LedgerEvents.sealed(entry));
     }
@@ -72,16 +75,14 @@ final class FailFile implements Verb {
         Optional<Claim> unit = generations.openUnit(file);
         if (unit.isPresent()) {
             int others = unit.get().files().size() - 1;
-            throw new RefusedException("it is processed together with " + Words.count(others, "other file")
-                    + ", which are sealed together, as a rule within seconds; when it is sealed, put a corrected file"
-                    + " under the same name into the inbox, which then counts in its place");
+            throw new RefusedException(Message.of("command.fail.among-others").with("others", others));
         }
     }
 
     private static Answer closed(FileHistory.OfFile known, String dataset, String fileId) {
         if (known.newest().isEmpty()) {
-            return Answer.refused("no generation of file " + fileId + " of " + dataset
-                    + " is on its way; one that still waits in the inbox has none yet: take it out of the inbox");
+            return Answer.refused(
+                    Message.of("command.fail.not-open").with("fileId", fileId).with("dataset", dataset));
         }
         LedgerEntry newest = known.newest().get();
         String name = newest.file().name();
@@ -91,24 +92,33 @@ final class FailFile implements Verb {
                         .isPresent()) {
             return new Answer(
                     Outcome.DONE,
-                    name + ", generation " + newest.file().generation() + ", has failed by hand already",
+                    Message.of("command.fail.before")
+                            .with("file", name)
+                            .with("generation", newest.file().generation()),
                     List.of(),
                     LedgerEvents.sealed(newest));
         }
         if (newest.status() == Status.FAILED) {
-            return Answer.refused(name + " has failed already: "
-                    + newest.failure().map(Failure::message).orElse("no reason was kept"));
+            return Answer.refused(Message.of("command.fail.failed")
+                    .with("file", name)
+                    .with("reason", newest.failure().map(Failure::coded).orElse(Message.of("file.no-reason"))));
         }
-        return Answer.refused(name + " is "
-                + (newest.status() == Status.DUPLICATE
-                        ? "a duplicate"
-                        : newest.status().name().toLowerCase(Locale.ROOT))
-                + ", and what is closed is final; put a corrected file under the same name into the inbox, which then"
-                + " counts in its place");
+        return Answer.refused(
+                Message.of("command.fail.closed").with("file", name).with("status", inWords(newest.status())));
     }
 
     @Override
     public boolean changesFiles() {
         return true;
+    }
+
+    private static Message inWords(Status status) {
+        return switch (status) {
+            case SEALED -> Message.of("command.status.sealed");
+            case FAILED -> Message.of("command.status.failed");
+            case DUPLICATE -> Message.of("command.status.duplicate");
+            case CORRECTION -> Message.of("command.status.correction");
+            case WITHDRAWN -> Message.of("command.status.withdrawn");
+        };
     }
 }

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.source.CollectedInput;
 import io.landfall.contract.source.CollectedInputs;
 import io.landfall.job.config.JobContracts;
@@ -46,6 +47,9 @@ final class LandCollected implements Verb {
                 .orElse(List.of());
         Claims claims = inputs.claim(contract, fetched);
         return new Answer(
-                Outcome.DONE, fetched.size() + " inputs of " + dataset + " arrived", claims.claims(), claims.events());
+                Outcome.DONE,
+                Message.of("command.collected").with("inputs", fetched.size()).with("dataset", dataset),
+                claims.claims(),
+                claims.events());
     }
 }

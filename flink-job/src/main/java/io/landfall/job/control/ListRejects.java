@@ -4,6 +4,7 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RejectedRows;
+import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.correction.ExportRejects;
 import io.landfall.job.landing.FileHistory;
@@ -34,21 +35,23 @@ final class ListRejects implements Verb {
         String fileId = order.required("fileId");
         LedgerEntry entry = history.of(dataset, fileId)
                 .newestSealed()
-                .orElseThrow(() -> new RefusedException("no generation of this file is sealed"));
+                .orElseThrow(() -> new RefusedException(Message.of("command.not-sealed")));
         if (order.isOn("workbook")) {
-            return Answer.done(writeWorkbook(entry) + of(entry));
+            return answer(entry, writeWorkbook(entry));
         }
         RejectedRows rows = rejects.first(entry);
         hdfs.write(Layout.rejects(dataset, fileId), Json.bytes(rows));
-        return Answer.done(Words.count(rows.all(), "rejected row") + of(entry));
+        return answer(entry, rows.all());
     }
 
-    private static String of(LedgerEntry entry) {
-        return " of " + entry.file().name();
+    private static Answer answer(LedgerEntry entry, long rows) {
+        return Answer.done(Message.of("command.rejects")
+                .with("rows", rows)
+                .with("file", entry.file().name()));
     }
 
     /** Says how many rows it has. */
-    private String writeWorkbook(LedgerEntry entry) throws IOException {
+    private long writeWorkbook(LedgerEntry entry) throws IOException {
         Path folder = Files.createTempDirectory("landfall-rejects");
         try {
             ExportRejects.Written written = rejects.write(List.of(entry), folder);
@@ -61,7 +64,7 @@ final class ListRejects implements Verb {
             hdfs.publish(temporary, path);
             Files.delete(written.workbook());
             Files.delete(written.csv());
-            return Words.count(written.rows() - written.notInWorkbook(), "rejected row");
+            return written.rows() - written.notInWorkbook();
         } finally {
             Files.delete(folder);
         }

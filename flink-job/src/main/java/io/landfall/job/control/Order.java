@@ -1,7 +1,8 @@
 package io.landfall.job.control;
 
-import io.landfall.contract.dataset.NearestName;
 import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.job.config.JobContracts;
 import java.io.IOException;
@@ -45,8 +46,12 @@ record Order(String id, String verb, Map<String, String> arguments, String reque
     String dataset(JobContracts contracts) throws IOException, RefusedException {
         String dataset = required("dataset");
         if (contracts.of(dataset).isEmpty()) {
-            throw new RefusedException("there is no dataset '" + shortened(dataset) + "'"
-                    + NearestName.hint(dataset, contracts.now().byDataset().keySet()));
+            throw new RefusedException(Message.of("command.unknown-dataset")
+                    .with("dataset", shortened(dataset))
+                    .with(
+                            "hint",
+                            Phrases.didYouMean(
+                                    dataset, contracts.now().byDataset().keySet())));
         }
         return dataset;
     }

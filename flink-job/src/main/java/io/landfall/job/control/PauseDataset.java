@@ -2,6 +2,7 @@ package io.landfall.job.control;
 
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.Hdfs;
 import java.io.IOException;
@@ -32,13 +33,16 @@ final class PauseDataset implements Verb {
                 Order.shortened(order.requestedBy()),
                 clock.instant().truncatedTo(ChronoUnit.SECONDS),
                 Order.shortened(order.id()));
-        String paused = dataset + " is paused: new files are copied to HDFS and wait there";
+        Message paused = Message.of("command.pause.done").with("dataset", dataset);
         if (hdfs.writeNew(Layout.pause(dataset), Json.bytes(pause))) {
             return Answer.done(paused);
         }
         Optional<Pause> before = hdfs.read(Layout.pause(dataset)).map(json -> Json.read(json, Pause.class));
         return Answer.done(before.filter(there -> !there.command().equals(pause.command()))
-                .map(there -> dataset + " was already paused at " + there.since() + " by " + there.by())
+                .map(there -> Message.of("command.pause.before")
+                        .with("dataset", dataset)
+                        .with("time", there.since())
+                        .with("user", there.by()))
                 .orElse(paused));
     }
 }

@@ -8,6 +8,7 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.Hashes;
 import io.landfall.job.landing.Hdfs;
@@ -44,7 +45,7 @@ final class Proof {
 
     /** One look that may find nothing, or what deviates. */
     private interface Look {
-        void at(List<String> deviations) throws IOException, UnreadableFileException;
+        void at(List<Message> deviations) throws IOException, UnreadableFileException;
     }
 
     /**
@@ -52,8 +53,8 @@ final class Proof {
      *
      * @throws IOException if HDFS as a whole does not answer
      */
-    List<String> deviations(LedgerEntry entry) throws IOException {
-        List<String> deviations = new ArrayList<>();
+    List<Message> deviations(LedgerEntry entry) throws IOException {
+        List<Message> deviations = new ArrayList<>();
         RawCopy copy = entry.raw().orElse(new RawCopy("its raw copy", 0));
         String raw = copy.offset() > 0 ? copy.path() + " at " + copy.offset() : copy.path();
         look(deviations, entry, raw, found -> content(entry, copy, raw, found));
@@ -62,7 +63,9 @@ final class Proof {
         look(deviations, entry, contractPath, found -> {
             DatasetContract contract = ContractReader.read(contractPath, hdfs.readExisting(contractPath));
             if (!contract.sha256().equals(entry.contractSha256())) {
-                found.add(contractPath + ": its hash is " + contract.sha256() + ", not the one in its name");
+                found.add(Message.of("verify.contract-hash")
+                        .with("path", contractPath)
+                        .with("sha256", contract.sha256()));
                 return;
             }
             look(found, entry, raw, inRaw -> cut.addAll(RecordRanges.again(hdfs, copy, entry, contract)));
@@ -75,20 +78,22 @@ final class Proof {
     }
 
     /** Distinguishes a file that can't be read from a file system that does not answer. */
-    private void look(List<String> deviations, LedgerEntry entry, String path, Look look) throws IOException {
+    private void look(List<Message> deviations, LedgerEntry entry, String path, Look look) throws IOException {
         try {
             look.at(deviations);
         } catch (FileNotFoundException e) {
-            deviations.add(path + ": is not there");
+            deviations.add(Message.of("verify.missing").with("path", path));
         } catch (UnreadableFileException e) {
-            deviations.add(path + ": " + e.explanation());
+            deviations.add(Message.of("common.about").with("subject", path).with("message", e.coded()));
         } catch (IOException | RuntimeException e) {
             hdfs.exists(entry.path()); // throws if it is HDFS that is away
-            deviations.add(path + ": can't be read: " + Order.shortened(String.valueOf(e.getMessage())));
+            deviations.add(Message.of("verify.unreadable")
+                    .with("path", path)
+                    .with("error", Order.shortened(String.valueOf(e.getMessage()))));
         }
     }
 
-    private void content(LedgerEntry entry, RawCopy copy, String raw, List<String> deviations) throws IOException {
+    private void content(LedgerEntry entry, RawCopy copy, String raw, List<Message> deviations) throws IOException {
         MessageDigest digest = Hashes.digest("SHA-256");
         long length = 0;
         try (InputStream in = hdfs.open(copy, entry.bytes())) {
@@ -99,30 +104,46 @@ final class Proof {
             }
         }
         if (length != entry.bytes()) {
-            deviations.add(raw + ": has " + length + " bytes, the ledger says " + entry.bytes());
+            deviations.add(Message.of("verify.length")
+                    .with("path", raw)
+                    .with("bytes", length)
+                    .with("expected", entry.bytes()));
         }
         String sha256 = Hashes.hex(digest);
         if (!sha256.equals(entry.sha256())) {
-            deviations.add(raw + ": its SHA-256 is " + sha256 + ", the ledger says " + entry.sha256());
+            deviations.add(Message.of("verify.hash")
+                    .with("path", raw)
+                    .with("sha256", sha256)
+                    .with("expected", entry.sha256()));
         }
     }
 
-    private void ranges(LedgerEntry entry, List<RecordRange> cut, String raw, List<String> deviations)
+    private void ranges(LedgerEntry entry, List<RecordRange> cut, String raw, List<Message> deviations)
             throws IOException {
         if (cut.size() != entry.ranges().size()) {
-            deviations.add(raw + ": its records make " + Words.count(cut.size(), "range") + ", the ledger has "
-                    + entry.ranges().size());
+            deviations.add(Message.of("verify.ranges")
+                    .with("path", raw)
+                    .with("ranges", cut.size())
+                    .with("expected", entry.ranges().size()));
         }
         for (int i = 0; i < Math.min(cut.size(), entry.ranges().size()); i++) {
             RecordRange now = cut.get(i);
             RangeResult then = entry.ranges().get(i);
             if (now.start() != then.start() || now.end() != then.end()) {
-                deviations.add(raw + ": range " + i + " covers the bytes " + now.start() + " to " + now.end()
-                        + ", the ledger says " + then.start() + " to " + then.end());
+                deviations.add(Message.of("verify.range-bounds")
+                        .with("path", raw)
+                        .with("range", i)
+                        .with("start", now.start())
+                        .with("end", now.end())
+                        .with("expectedStart", then.start())
+                        .with("expectedEnd", then.end()));
             }
             if (now.rows() != then.rows().read()) {
-                deviations.add(raw + ": range " + i + " has " + Words.count(now.rows(), "record") + ", the ledger says "
-                        + then.rows().read());
+                deviations.add(Message.of("verify.records")
+                        .with("path", raw)
+                        .with("range", i)
+                        .with("records", now.rows())
+                        .with("expected", then.rows().read()));
             }
         }
         int both = Math.min(cut.size(), entry.ranges().size());
@@ -161,7 +182,7 @@ final class Proof {
     }
 
     /** Every record of the range stands once in its parts, or was skipped. */
-    private void rows(LedgerEntry entry, RecordRange range, RangeResult result, List<String> deviations)
+    private void rows(LedgerEntry entry, RecordRange range, RangeResult result, List<Message> deviations)
             throws IOException {
         BitSet seen = new BitSet();
         long curated = 0;
@@ -180,19 +201,26 @@ final class Proof {
         }
         RowCounts expected = result.rows();
         if (curated != expected.stored() || quarantined != expected.quarantined()) {
-            deviations.add(entry.path() + ": range " + range.index() + " has " + curated + " rows stored and "
-                    + quarantined + " quarantined by its parts, the ledger says " + expected.stored() + " and "
-                    + expected.quarantined());
+            deviations.add(Message.of("verify.rows")
+                    .with("path", entry.path())
+                    .with("range", range.index())
+                    .with("stored", curated)
+                    .with("rejected", quarantined)
+                    .with("expectedStored", expected.stored())
+                    .with("expectedRejected", expected.quarantined()));
         }
         long skipped = range.rows() - seen.cardinality();
         if (skipped != expected.skipped()) {
-            deviations.add(entry.path() + ": range " + range.index() + " lacks " + skipped
-                    + " of its rows in its parts, the ledger says that " + expected.skipped() + " were skipped");
+            deviations.add(Message.of("verify.skipped")
+                    .with("path", entry.path())
+                    .with("range", range.index())
+                    .with("rows", skipped)
+                    .with("expected", expected.skipped()));
         }
     }
 
     private Optional<PartRows.Held> part(
-            LedgerEntry entry, Part part, RecordRange range, BitSet seen, List<String> deviations) throws IOException {
+            LedgerEntry entry, Part part, RecordRange range, BitSet seen, List<Message> deviations) throws IOException {
         List<PartRows.Held> read = new ArrayList<>();
         OddRows twice = new OddRows();
         OddRows foreign = new OddRows();
@@ -210,24 +238,30 @@ final class Proof {
             });
             boolean shared = held.footer() > held.ofFile() && held.ofFile() == part.rows();
             if (!shared && held.footer() != part.rows()) {
-                found.add(
-                        part.path() + ": has " + held.footer() + " rows by its footer, the ledger says " + part.rows());
+                found.add(Message.of("verify.footer")
+                        .with("path", part.path())
+                        .with("rows", held.footer())
+                        .with("expected", part.rows()));
             }
             if (held.ofFile() == 0) {
-                found.add(part.path() + ": holds no row of generation "
-                        + entry.file().key());
+                found.add(Message.of("verify.no-rows")
+                        .with("path", part.path())
+                        .with("generation", entry.file().key()));
             }
             read.add(held);
         });
-        twice.report(deviations, part, " more than once");
-        foreign.report(deviations, part, ", not of range " + range.index());
+        twice.report(deviations, part, Message.of("verify.twice"));
+        foreign.report(deviations, part, Message.of("verify.outside").with("range", range.index()));
         return read.stream().findFirst();
     }
 
-    private void length(Part part, List<String> deviations) throws IOException {
+    private void length(Part part, List<Message> deviations) throws IOException {
         long bytes = hdfs.length(part.path());
         if (bytes != part.bytes()) {
-            deviations.add(part.path() + ": has " + bytes + " bytes, the ledger says " + part.bytes());
+            deviations.add(Message.of("verify.length")
+                    .with("path", part.path())
+                    .with("bytes", bytes)
+                    .with("expected", part.bytes()));
         }
     }
 
@@ -241,20 +275,27 @@ final class Proof {
             count++;
         }
 
-        void report(List<String> deviations, Part part, String what) {
+        void report(List<Message> deviations, Part part, Message what) {
             if (count > 0) {
-                deviations.add(part.path() + ": holds " + Words.count(count, "row") + what + ", such as row " + first);
+                deviations.add(Message.of("verify.odd-rows")
+                        .with("path", part.path())
+                        .with("rows", count)
+                        .with("how", what)
+                        .with("row", first));
             }
         }
     }
 
-    private static void balance(LedgerEntry entry, List<String> deviations) {
+    private static void balance(LedgerEntry entry, List<Message> deviations) {
         RowCounts sum = RowCounts.NONE;
         for (RangeResult range : entry.ranges()) {
             sum = sum.plus(range.rows());
         }
         if (!sum.equals(entry.rows()) || !sum.balance()) {
-            deviations.add(entry.path() + ": its rows " + entry.rows() + " don't balance; its ranges have " + sum);
+            deviations.add(Message.of("verify.unbalanced")
+                    .with("path", entry.path())
+                    .with("rows", entry.rows())
+                    .with("sum", sum));
         }
     }
 }

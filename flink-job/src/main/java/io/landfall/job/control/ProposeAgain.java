@@ -2,6 +2,7 @@ package io.landfall.job.control;
 
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.contract.store.ProposedContract.Question;
 import io.landfall.job.contracts.DraftFromInbox;
@@ -49,11 +50,13 @@ final class ProposeAgain implements Verb {
         try {
             again = drafts.again(before.get(), answers, names, clock.instant());
         } catch (IOException | RuntimeException e) { // of the file in the inbox, which may be gone or be another one
-            throw new RefusedException("no contract can be drafted with these answers: "
-                    + Order.shortened(String.valueOf(e.getMessage())));
+            throw new RefusedException(Message.of("command.propose.failed")
+                    .with("error", Order.shortened(String.valueOf(e.getMessage()))));
         }
         hdfs.write(Layout.draft(dataset), Json.bytes(again));
-        return Answer.done("the contract accepts " + again.passing() + " of " + again.rows() + " rows");
+        return Answer.done(Message.of("command.propose.done")
+                .with("passing", again.passing())
+                .with("rows", again.rows()));
     }
 
     /** The names are kept by those that the headers give, as another answer may give them again. */

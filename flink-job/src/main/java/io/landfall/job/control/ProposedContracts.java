@@ -1,7 +1,8 @@
 package io.landfall.job.control;
 
-import io.landfall.contract.dataset.NearestName;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.job.landing.Hdfs;
 import io.landfall.job.landing.LostFile;
@@ -33,9 +34,13 @@ final class ProposedContracts {
                 .map(name -> name.substring(0, name.length() - JSON.length()))
                 .sorted()
                 .toList();
-        String others = names.isEmpty()
-                ? "; every file in the inbox belongs to a dataset"
-                : NearestName.hint(meant, names) + "; there are proposals for " + Words.first(names);
-        return new RefusedException("no contract is proposed for '" + Order.shortened(meant) + "'" + others);
+        String name = Order.shortened(meant);
+        if (names.isEmpty()) {
+            return new RefusedException(Message.of("command.no-proposals").with("dataset", name));
+        }
+        return new RefusedException(Message.of("command.no-proposal")
+                .with("dataset", name)
+                .with("hint", Phrases.didYouMean(meant, names))
+                .with("others", Words.first(names.stream().map(Message::text).toList())));
     }
 }

@@ -4,6 +4,7 @@ import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.source.TopicSource;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.Claim;
@@ -16,7 +17,6 @@ import io.landfall.job.landing.ReprocessFile.Terms;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -48,7 +48,7 @@ final class ReprocessFiles implements Verb {
     private record Plan(List<String> files) {}
 
     /** What came of one file: on its way, or why not. */
-    private record One(Optional<Claim> claim, String problem) {}
+    private record One(Optional<Claim> claim, Message problem) {}
 
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
@@ -58,8 +58,12 @@ final class ReprocessFiles implements Verb {
                 ? before.get()
                 : commands.keep(order.id(), "plan", new Plan(chosen.find(generations, contracts)), Plan.class);
         if (plan.files().isEmpty()) {
-            String none = "no file of " + chosen.dataset() + " " + chosen.inWords();
-            return chosen.older() ? Answer.done(none + ": nothing to do") : Answer.refused(none);
+            Message none = Message.of("reprocess.none")
+                    .with("dataset", chosen.dataset())
+                    .with("choice", chosen.inWords());
+            return chosen.older()
+                    ? Answer.done(Message.of("reprocess.nothing-to-do").with("reason", none))
+                    : Answer.refused(none);
         }
         List<One> all = claimAll(order, chosen, plan.files());
         orderDecoding(chosen.dataset(), all);
@@ -110,7 +114,8 @@ final class ReprocessFiles implements Verb {
                             .isPresent());
             if (failed.isPresent()) {
                 String name = failed.get().file().name();
-                return new One(Optional.empty(), name + " was failed by hand; if it is meant, name it alone");
+                return new One(
+                        Optional.empty(), Message.of("reprocess.failed-by-hand").with("file", name));
             }
         }
         String contract = contracts.of(chosen.dataset()).orElseThrow().sha256();
@@ -123,37 +128,39 @@ final class ReprocessFiles implements Verb {
                             source -> new Terms(
                                     contract,
                                     order.isOn("withoutCorrections") ? Optional.empty() : source.corrections()))),
-                    "");
+                    Message.NONE);
         } catch (NotPossibleException e) {
-            return new One(Optional.empty(), Objects.requireNonNullElse(e.getMessage(), "it is not possible"));
+            return new One(Optional.empty(), e.coded());
         }
     }
 
     private static Answer ofOne(One one) throws RefusedException {
         Claim claim = one.claim().orElseThrow(() -> new RefusedException(one.problem()));
         FileRef file = claim.files().get(0).file();
-        String message = file.name() + " is processed again, as generation " + file.generation();
+        Message message = Message.of("reprocess.one").with("file", file.name()).with("generation", file.generation());
         return new Answer(Outcome.DONE, message, List.of(claim), List.of());
     }
 
     private static Answer ofMany(ChosenFiles chosen, List<One> all) {
         List<Claim> claims = new ArrayList<>();
-        List<String> impossible = new ArrayList<>();
+        List<Message> impossible = new ArrayList<>();
         for (One one : all) {
             one.claim().ifPresent(claims::add);
             if (one.claim().isEmpty()) {
                 impossible.add(one.problem());
             }
         }
-        StringBuilder message = new StringBuilder();
-        message.append(Words.count(claims.size(), "file")).append(" of ").append(chosen.dataset());
-        message.append(' ').append(chosen.inWords()).append(claims.size() == 1 ? " is" : " are");
-        message.append(" processed again");
+        Message message = Message.of("reprocess.many")
+                .with("files", claims.size())
+                .with("dataset", chosen.dataset())
+                .with("choice", chosen.inWords());
         if (!impossible.isEmpty()) {
-            message.append("; ").append(impossible.size()).append(" not possible: ");
-            message.append(Words.first(impossible));
+            message = Message.of("reprocess.partly")
+                    .with("done", message)
+                    .with("files", impossible.size())
+                    .with("reasons", Words.first(impossible));
         }
-        return new Answer(claims.isEmpty() ? Outcome.REFUSED : Outcome.DONE, message.toString(), claims, List.of());
+        return new Answer(claims.isEmpty() ? Outcome.REFUSED : Outcome.DONE, message, claims, List.of());
     }
 
     @Override

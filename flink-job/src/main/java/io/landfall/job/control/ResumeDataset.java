@@ -1,6 +1,7 @@
 package io.landfall.job.control;
 
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import io.landfall.job.landing.Hdfs;
 import java.io.IOException;
 
@@ -16,9 +17,9 @@ final class ResumeDataset implements Verb {
     public Answer carryOut(Order order) throws IOException, RefusedException {
         String dataset = order.required("dataset");
         if (!dataset.matches("[a-z][a-z0-9-]{0,63}") || !hdfs.exists(Layout.pause(dataset))) {
-            return Answer.done("'" + Order.shortened(dataset) + "' is not paused: nothing to do");
+            return Answer.done(Message.of("command.resume.before").with("dataset", Order.shortened(dataset)));
         }
         hdfs.delete(Layout.pause(dataset));
-        return Answer.done(dataset + " is resumed; waiting files are processed now");
+        return Answer.done(Message.of("command.resume.done").with("dataset", dataset));
     }
 }

@@ -4,6 +4,7 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.TableSample;
+import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.FileHistory;
 import io.landfall.job.landing.Hdfs;
@@ -32,11 +33,12 @@ final class SampleFile implements Verb {
         String dataset = order.dataset(contracts);
         LedgerEntry entry = history.of(dataset, order.required("fileId"))
                 .newestSealed()
-                .orElseThrow(() -> new RefusedException("no generation of this file is sealed"));
+                .orElseThrow(() -> new RefusedException(Message.of("command.not-sealed")));
         TableSample sample = rows.read(entry, pinned.of(dataset, entry.contractSha256()));
         hdfs.write(Layout.sample(entry.file()), Json.bytes(sample));
-        return Answer.done("the first " + Words.count(sample.rows().size(), "row") + " of "
-                + entry.file().name());
+        return Answer.done(Message.of("command.sample")
+                .with("rows", sample.rows().size())
+                .with("file", entry.file().name()));
     }
 
     @Override

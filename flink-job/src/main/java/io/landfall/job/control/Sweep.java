@@ -1,5 +1,7 @@
 package io.landfall.job.control;
 
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import io.landfall.job.landing.Hdfs.Child;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -26,23 +28,22 @@ final class Sweep {
 
     /** Kinds of debris. */
     enum Kind {
-        TEMPORARY("temporary file", "temporary files"),
-        PART("part outside the ledger", "parts outside the ledger"),
-        CLAIM("claim of a closed file", "claims of closed files"),
-        RECEIPT("receipt of an old command", "receipts of old commands"),
-        WITHDRAWN("withdrawn file", "withdrawn files"),
-        EXPIRED("expired file", "expired files");
+        TEMPORARY,
+        PART,
+        CLAIM,
+        RECEIPT,
+        WITHDRAWN,
+        EXPIRED;
 
-        private final String one;
-        private final String many;
-
-        Kind(String one, String many) {
-            this.one = one;
-            this.many = many;
-        }
-
-        private String words(long count) {
-            return count == 1 ? one : many;
+        Message words(long count) {
+            return switch (this) {
+                case TEMPORARY -> Message.of("janitor.temporary").with("count", count);
+                case PART -> Message.of("janitor.part").with("count", count);
+                case CLAIM -> Message.of("janitor.claim").with("count", count);
+                case RECEIPT -> Message.of("janitor.receipt").with("count", count);
+                case WITHDRAWN -> Message.of("janitor.withdrawn").with("count", count);
+                case EXPIRED -> Message.of("janitor.expired").with("count", count);
+            };
         }
     }
 
@@ -79,23 +80,29 @@ final class Sweep {
     }
 
     /** One line for people. */
-    String inWords() {
-        StringBuilder words = new StringBuilder();
-        if (counts.isEmpty()) {
-            words.append("nothing to remove");
-        } else {
-            List<String> kinds = new ArrayList<>();
-            counts.forEach((kind, count) -> kinds.add(count + " " + kind.words(count)));
-            words.append(dryRun ? "would remove " : "removed ").append(String.join(", ", kinds));
-            words.append(" (").append(Words.bytes(bytes)).append("): ").append(String.join(", ", examples));
-            long others = counts.values().stream().mapToLong(Long::longValue).sum() - examples.size();
-            words.append(others > 0 ? " and " + others + " more" : "");
-        }
-        if (leftCount > 0) {
-            words.append("; left ").append(Words.count(leftCount, "part"));
-            words.append(" of landed generations that the ledger does not know, look at them: ");
-            words.append(String.join(", ", left));
-        }
-        return words.toString();
+    Message inWords() {
+        Message removed = counts.isEmpty() ? Message.of("janitor.nothing") : removedInWords();
+        return leftCount == 0
+                ? removed
+                : Message.all(List.of(
+                        removed,
+                        Message.of("janitor.left").with("parts", leftCount).with("paths", left)));
+    }
+
+    private Message removedInWords() {
+        List<Message> kinds = new ArrayList<>();
+        counts.forEach((kind, count) -> kinds.add(kind.words(count)));
+        Message size = Words.bytes(bytes);
+        Message paths = Phrases.some(
+                examples, counts.values().stream().mapToLong(Long::longValue).sum());
+        return dryRun
+                ? Message.of("janitor.would-remove")
+                        .with("kinds", kinds)
+                        .with("size", size)
+                        .with("paths", paths)
+                : Message.of("janitor.removed")
+                        .with("kinds", kinds)
+                        .with("size", size)
+                        .with("paths", paths);
     }
 }

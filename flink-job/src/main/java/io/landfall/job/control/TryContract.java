@@ -1,13 +1,11 @@
 package io.landfall.job.control;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.contracts.ContractEffects;
 import io.landfall.job.landing.Hdfs;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 
 /** {@code try}: says what the contract in force would change for the newest files, which earlier ones may have judged. */
 final class TryContract implements Verb {
@@ -26,13 +24,10 @@ final class TryContract implements Verb {
 
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
-        DatasetContract contract =
-                contracts.of(order.dataset(contracts)).orElseThrow(() -> new RefusedException("it has no contract"));
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
-        try (PrintStream out = new PrintStream(text, false, StandardCharsets.UTF_8)) {
-            new ContractEffects(hdfs).compare(contract, FILES, LONGEST, out);
-        }
-        return Answer.done(text.toString(StandardCharsets.UTF_8).strip());
+        DatasetContract contract = contracts
+                .of(order.dataset(contracts))
+                .orElseThrow(() -> new RefusedException(Message.of("try.no-contract")));
+        return Answer.done(new ContractEffects(hdfs).compare(contract, FILES, LONGEST));
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.landfall.job.control;
 
 import io.landfall.contract.dataset.KeepRules;
 import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.FileHistory;
@@ -36,7 +38,7 @@ final class VerifyFiles implements Verb {
         ChosenFiles chosen = ChosenFiles.of(order, contracts);
         KeepRules keep = contracts.of(chosen.dataset()).orElseThrow().arrival().keep();
         Instant now = clock.instant();
-        List<String> deviations = new ArrayList<>();
+        List<Message> deviations = new ArrayList<>();
         int proven = 0;
         long rows = 0;
         int notSealed = 0;
@@ -51,35 +53,52 @@ final class VerifyFiles implements Verb {
                 continue;
             }
             last = sealed.get();
-            List<String> found = proof.deviations(last);
-            String name = last.file().name() + " (generation " + last.file().generation() + "): ";
-            found.forEach(deviation -> deviations.add(name + deviation));
+            List<Message> found = proof.deviations(last);
+            FileRef file = last.file();
+            found.forEach(deviation -> deviations.add(Message.of("verify.deviation")
+                    .with("file", file.name())
+                    .with("generation", file.generation())
+                    .with("deviation", deviation)));
             proven += found.isEmpty() ? 1 : 0;
             rows += found.isEmpty() ? last.rows().read() : 0;
         }
-        String left = notSealed == 0
-                ? ""
-                : "; " + Words.count(notSealed, "file") + " not sealed or no longer kept, nothing to prove";
+        Message left =
+                notSealed == 0 ? Message.NONE : Message.of("verify.left-out").with("files", notSealed);
         if (last == null) {
             return Answer.refused(
                     chosen.fileId().isPresent()
-                            ? "file " + chosen.fileId().get() + " of " + chosen.dataset()
-                                    + " has no sealed generation that is kept: there is nothing to prove"
-                            : "no sealed file of " + chosen.dataset() + " " + chosen.inWords() + left);
+                            ? Message.of("verify.not-sealed")
+                                    .with("fileId", chosen.fileId().get())
+                                    .with("dataset", chosen.dataset())
+                            : Message.of("verify.none")
+                                    .with("dataset", chosen.dataset())
+                                    .with("choice", chosen.inWords())
+                                    .with("leftOut", left));
         }
         if (!deviations.isEmpty()) {
             String path = CommandLog.folder(order.id()) + "/deviations.txt";
-            hdfs.write(path, (String.join("\n", deviations) + "\n").getBytes(StandardCharsets.UTF_8));
+            hdfs.write(
+                    path, (String.join("\n", Message.inEnglish(deviations)) + "\n").getBytes(StandardCharsets.UTF_8));
             return Answer.of(
                     Outcome.FAILED,
-                    Words.count(deviations.size(), "deviation") + ", " + Words.count(proven, "file") + " without: "
-                            + Words.first(deviations) + "; all of them: " + path + left);
+                    Message.of("verify.failed")
+                            .with("deviations", deviations.size())
+                            .with("files", proven)
+                            .with("first", Words.first(deviations))
+                            .with("path", path)
+                            .with("leftOut", left));
         }
-        String what = chosen.fileId().isPresent()
-                ? last.file().name() + ", generation " + last.file().generation() + " (" + last.path() + ") holds"
-                : Words.count(proven, "file") + " of " + chosen.dataset() + " " + chosen.inWords()
-                        + (proven == 1 ? " holds" : " hold");
-        return Answer.done(what + " from the raw copy to the footers: " + Words.count(rows, "row") + left);
+        Message what = chosen.fileId().isPresent()
+                ? Message.of("verify.one-holds")
+                        .with("file", last.file().name())
+                        .with("generation", last.file().generation())
+                        .with("path", last.path())
+                : Message.of("verify.many-hold")
+                        .with("files", proven)
+                        .with("dataset", chosen.dataset())
+                        .with("choice", chosen.inWords());
+        return Answer.done(
+                Message.of("verify.done").with("what", what).with("rows", rows).with("leftOut", left));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
+import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.event.LedgerEvents;
 import io.landfall.job.landing.Claim;
@@ -51,30 +52,34 @@ final class WithdrawFile implements Verb {
         String fileId = order.required("fileId");
         Optional<LedgerEntry> newest = history.of(dataset, fileId).newest();
         if (newest.filter(entry -> entry.status() == Status.WITHDRAWN).isPresent()) {
-            return answer(newest.get(), " is withdrawn already");
+            return answer(
+                    newest.get(),
+                    Message.of("command.withdraw.before")
+                            .with("file", newest.get().file().name()));
         }
         if (newest.filter(entry -> entry.status() == Status.CORRECTION).isPresent()) {
-            throw new RefusedException(
-                    newest.get().file().name() + " corrected rows of other files; to undo that, process"
-                            + " these files again without corrections");
+            throw new RefusedException(Message.of("command.withdraw.correction")
+                    .with("file", newest.get().file().name()));
         }
         Claim claim;
         try {
             claim = reprocess.claimNext(dataset, fileId, order.id());
         } catch (NotPossibleException e) {
-            throw new RefusedException(String.valueOf(e.getMessage()));
+            throw new RefusedException(e.coded());
         }
         FileRef file = claim.files().get(0).file();
-        String reason = "withdrawn by " + Order.shortened(order.requestedBy()) + ": "
-                + Order.shortened(order.required("reason"));
+        Message reason = Message.of("file.withdrawn")
+                .with("user", Order.shortened(order.requestedBy()))
+                .with("reason", Order.shortened(order.required("reason")));
         hdfs.writeNew(
-                Layout.withdrawn(file), Json.bytes(new Withdrawal(file, reason, clock.instant(), Optional.empty())));
+                Layout.withdrawn(file),
+                Json.bytes(new Withdrawal(file, reason.english(), clock.instant(), Optional.empty())));
         LedgerEntry written =
                 ledger.write(claim.unit(), List.of(entry(claim, reason))).get(0);
-        return answer(written, " is withdrawn: none of its rows count");
+        return answer(written, Message.of("command.withdraw.now").with("file", file.name()));
     }
 
-    private LedgerEntry.Builder entry(Claim claim, String reason) throws IOException {
+    private LedgerEntry.Builder entry(Claim claim, Message reason) throws IOException {
         FileRef file = claim.files().get(0).file();
         List<LedgerEntry> older = history.of(file.dataset(), file.fileId()).closed();
         LedgerEntry newest = older.get(older.size() - 1);
@@ -86,14 +91,12 @@ final class WithdrawFile implements Verb {
                 .companions(KeptCompanion.seen(newest.companions()), Map.of())
                 .time(LedgerEntry.ARRIVED, older.get(0).timings().getOrDefault(LedgerEntry.ARRIVED, newest.modified()))
                 .supersedes(history.sealedBefore(file))
-                .notes(List.of(reason));
+                .codedNotes(List.of(reason));
     }
 
-    private Answer answer(LedgerEntry entry, String what) {
-        String message = entry.file().name() + what + ". What was kept of it is removed after "
-                + Words.duration(eraseAfter)
-                + "; until then reprocess brings it back. If it still lies in the inbox, remove"
-                + " it there";
+    private Answer answer(LedgerEntry entry, Message what) {
+        Message message =
+                Message.of("command.withdraw.done").with("what", what).with("time", Words.duration(eraseAfter));
         return new Answer(Outcome.DONE, message, List.of(), LedgerEvents.sealed(entry));
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.job.control;
 
+import io.landfall.contract.message.Message;
 import java.time.Duration;
 import java.util.List;
 
@@ -11,33 +12,33 @@ final class Words {
 
     private Words() {}
 
-    /** {@code 1 file}, {@code 2 files}. */
-    static String count(long number, String thing) {
-        return number + " " + thing + (number == 1 ? "" : "s");
-    }
-
     /** The first few of a list, and how many more there are. */
-    static String first(List<String> all) {
-        String named = String.join("; ", all.subList(0, Math.min(NAMED, all.size())));
-        return all.size() > NAMED ? named + "; and " + (all.size() - NAMED) + " more" : named;
+    static Message first(List<Message> all) {
+        return all.size() > NAMED
+                ? Message.of("command.first-and-more")
+                        .with("messages", all.subList(0, NAMED))
+                        .with("more", all.size() - NAMED)
+                : Message.all(all);
     }
 
     /** Whole days, hours or minutes. */
-    static String duration(Duration time) {
+    static Message duration(Duration time) {
         if (time.toHours() >= HOURS_A_DAY && time.toHours() % HOURS_A_DAY == 0) {
-            return count(time.toDays(), "day");
+            return Message.of("common.days").with("count", time.toDays());
         }
-        return time.toHours() > 0 ? count(time.toHours(), "hour") : count(time.toMinutes(), "minute");
+        return time.toHours() > 0
+                ? Message.of("common.hours").with("count", time.toHours())
+                : Message.of("common.minutes").with("count", time.toMinutes());
     }
 
     /** A length. */
-    static String bytes(long bytes) {
+    static Message bytes(long bytes) {
         if (bytes < KILO) {
-            return bytes + " B";
+            return Message.of("common.bytes").with("count", bytes);
         }
         if (bytes < KILO * KILO) {
-            return bytes / KILO + " KB";
+            return Message.of("common.kilobytes").with("count", bytes / KILO);
         }
-        return bytes / KILO / KILO + " MB";
+        return Message.of("common.megabytes").with("count", bytes / KILO / KILO);
     }
 }

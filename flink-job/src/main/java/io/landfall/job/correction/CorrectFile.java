@@ -1,5 +1,7 @@
 package io.landfall.job.correction;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.json.Json;
@@ -7,6 +9,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
 import io.landfall.job.correction.CorrectedTable.Row;
 import io.landfall.job.correction.RejectedRecords.Reject;
 import io.landfall.job.landing.Claim;
@@ -52,9 +55,19 @@ final class CorrectFile {
      * @param rows corrected rows
      * @param notes which rows were not corrected, for people
      */
-    record Result(String name, Optional<Claim> claim, int rows, List<String> notes) {
+    record Result(
+            String name,
+            Optional<Claim> claim,
+            int rows,
+            List<String> notes,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Message> codedNotes) {
         Result {
             notes = List.copyOf(notes);
+            codedNotes = Message.beside(codedNotes, notes);
+        }
+
+        Result(String name, Optional<Claim> claim, int rows, List<Message> notes) {
+            this(name, claim, rows, Message.inEnglish(notes), notes);
         }
     }
 
@@ -69,14 +82,18 @@ final class CorrectFile {
         }
         Optional<LedgerEntry> counting = history.of(dataset, fileId).newestSealed();
         Result result = counting.isEmpty()
-                ? new Result(name, Optional.empty(), 0, List.of("no file " + name + " is stored"))
+                ? new Result(
+                        name,
+                        Optional.empty(),
+                        0,
+                        List.of(Message.of("correction.unknown-file").with("file", name)))
                 : correct(correction, id, counting.get(), rows);
         return commands.keep(id, "corrected-" + fileId, result, Result.class);
     }
 
     private Result correct(Claim correction, String id, LedgerEntry entry, List<Row> rows) throws IOException {
         String name = entry.file().name();
-        List<String> notes = new ArrayList<>();
+        List<Message> notes = new ArrayList<>();
         Map<Long, Map<String, String>> changed = changed(entry, rows, notes);
         if (changed.isEmpty()) {
             return new Result(name, Optional.empty(), 0, notes);
@@ -98,12 +115,12 @@ final class CorrectFile {
                     any -> new Terms(entry.contractSha256(), Optional.of(kept)));
             return new Result(name, Optional.of(claim), changed.size(), notes);
         } catch (NotPossibleException e) {
-            return new Result(name, Optional.empty(), 0, List.of(String.valueOf(e.getMessage())));
+            return new Result(name, Optional.empty(), 0, List.of(e.coded()));
         }
     }
 
     /** The rows that are among the file's rejected ones and have another text than before. */
-    private Map<Long, Map<String, String>> changed(LedgerEntry entry, List<Row> rows, List<String> notes)
+    private Map<Long, Map<String, String>> changed(LedgerEntry entry, List<Row> rows, List<Message> notes)
             throws IOException {
         RejectedRecords rejects = RejectedRecords.of(hdfs, contracts, entry);
         Map<Long, Row> wanted = new TreeMap<>();
@@ -139,20 +156,19 @@ final class CorrectFile {
             }
         });
         String name = entry.file().name();
-        note(notes, others[0], name, "as before");
-        note(
-                notes,
-                others[1],
-                name,
-                "not taken, since " + charset + ", the file's charset, lacks some of their letters");
-        note(notes, wanted.size(), name, "not rejected, and can't be changed this way");
-        note(notes, ofOtherContent, name, "from an older version of the file; export its rejected rows again");
+        note(notes, others[0], name, Message.of("correction.unchanged"));
+        note(notes, others[1], name, Message.of("correction.charset").with("charset", charset));
+        note(notes, wanted.size(), name, Message.of("correction.not-rejected"));
+        note(notes, ofOtherContent, name, Message.of("correction.outdated"));
         return changed;
     }
 
-    private static void note(List<String> notes, int rows, String name, String what) {
+    private static void note(List<Message> notes, int rows, String name, Message what) {
         if (rows > 0) {
-            notes.add(name + ": " + rows + (rows == 1 ? " row is " : " rows are ") + what);
+            notes.add(Message.of("correction.not-taken")
+                    .with("file", name)
+                    .with("rows", rows)
+                    .with("why", what));
         }
     }
 

@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.FileRules;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.FormulaEscape;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.format.source.UnreadableFileException;
@@ -65,19 +66,20 @@ final class CorrectedTable {
         LandedFile file = LocalInspection.inspect(table, name, original, arrivedAt, Map.of());
         ValidateRows validation = new ValidateRows();
         Map<String, List<Row>> rows = new LinkedHashMap<>();
-        List<String> problems = new ArrayList<>();
+        List<Message> problems = new ArrayList<>();
         LocalRows.read(file, table, original, Corrections.NONE, batch -> {
             boolean[] present = batch.context().present();
             TypedBatch typed = validation.map(batch);
-            typed.rejected().forEach(row -> problems.add("line " + row.line() + ": " + row.reason()));
+            typed.rejected()
+                    .forEach(row -> problems.add(
+                            Message.of("row.in-line").with("line", row.line()).with("reason", row.coded())));
             for (int n = 0; n < typed.selected(); n++) {
                 int row = typed.selectedRow(n);
                 String generation = text(typed, 1, row);
                 String number = text(typed, 2, row);
                 if (!NUMBER.matcher(generation).matches()
                         || !NUMBER.matcher(number).matches()) {
-                    problems.add("line " + batch.line(row) + ": " + RejectTable.GENERATION + " and " + RejectTable.ROW
-                            + " must be the numbers that they were");
+                    problems.add(Message.of("correction.numbers-changed").with("line", batch.line(row)));
                     continue;
                 }
                 Map<String, String> texts = new HashMap<>();
@@ -97,9 +99,11 @@ final class CorrectedTable {
         if (!problems.isEmpty()) {
             throw new UnreadableFileException(
                     "correction",
-                    problems.get(0)
-                            + (problems.size() == 1 ? "" : "; and " + (problems.size() - 1) + " other lines")
-                            + "; no row was corrected");
+                    problems.size() == 1
+                            ? Message.of("correction.bad-line").with("problem", problems.get(0))
+                            : Message.of("correction.bad-lines")
+                                    .with("problem", problems.get(0))
+                                    .with("more", problems.size() - 1));
         }
         return rows;
     }

@@ -56,7 +56,8 @@ public final class ExportRejects {
                         .collect(Collectors.toSet());
                 rows.add(new RejectedRows.Row(
                         reject.why().row(),
-                        reject.why().reason(),
+                        reject.why().line(),
+                        reject.why().coded(),
                         IntStream.range(0, columns.size())
                                 .filter(column -> faulty.contains(columns.get(column)))
                                 .boxed()

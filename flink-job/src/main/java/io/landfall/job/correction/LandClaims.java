@@ -6,6 +6,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.arrival.CorrectionName;
 import io.landfall.job.config.JobSettings;
@@ -26,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.apache.flink.streaming.api.functions.async.AsyncFunction;
 
 /**
@@ -85,7 +85,7 @@ public final class LandClaims {
                 events.addAll(landing.land(corrected));
             }
         } catch (UnreadableFileException e) {
-            entry.failed(new Failure(STAGE, e.reason(), e.explanation()));
+            entry.failed(new Failure(STAGE, e.reason(), e.coded()));
         }
         events.addAll(ledger.close(claim.unit(), List.of(entry)));
         return events;
@@ -94,7 +94,7 @@ public final class LandClaims {
     private List<Claim> correct(Claim claim, ClaimedFile file, LedgerEntry.Builder entry) throws IOException {
         if (file.bytes() > LONGEST_CORRECTION) {
             throw new UnreadableFileException(
-                    "too-long", "corrections may have " + (LONGEST_CORRECTION >> 20) + " MB; send them in parts");
+                    "too-long", Message.of("correction.too-long").with("megabytes", LONGEST_CORRECTION >> 20));
         }
         DatasetContract contract = contracts.of(claim.unit().dataset(), claim.contract());
         RawCopy raw = RawCopy.single(Layout.raw(claim.unit(), claim.date()));
@@ -106,25 +106,31 @@ public final class LandClaims {
         for (Map.Entry<String, List<Row>> each : rows.entrySet()) {
             results.add(correcting.correct(claim, each.getKey(), each.getValue()));
         }
-        List<String> notes = new ArrayList<>();
-        results.forEach(result -> notes.addAll(result.notes()));
+        List<Message> notes = new ArrayList<>();
+        results.forEach(result -> notes.addAll(result.codedNotes()));
         List<Result> corrected =
                 results.stream().filter(result -> result.claim().isPresent()).toList();
         if (corrected.isEmpty()) {
             throw new UnreadableFileException(
                     "correction",
-                    "no row was corrected: " + (notes.isEmpty() ? "it has none" : String.join("; ", notes)));
+                    Message.of("correction.none")
+                            .with("reason", notes.isEmpty() ? Message.of("correction.no-rows") : Message.all(notes)));
         }
         notes.add(0, inWords(corrected));
-        entry.correction().notes(notes);
+        entry.correction().codedNotes(notes);
         return corrected.stream().flatMap(result -> result.claim().stream()).toList();
     }
 
-    private static String inWords(List<Result> corrected) {
+    private static Message inWords(List<Result> corrected) {
         int rows = corrected.stream().mapToInt(Result::rows).sum();
-        String names = corrected.stream().limit(MOST_NAMES).map(Result::name).collect(Collectors.joining(", "));
+        List<String> names =
+                corrected.stream().limit(MOST_NAMES).map(Result::name).toList();
         int others = corrected.size() - MOST_NAMES;
-        return rows + (rows == 1 ? " row" : " rows") + " corrected in " + names
-                + (others > 0 ? " and " + others + " other files" : "");
+        return others > 0
+                ? Message.of("correction.done-in-many")
+                        .with("rows", rows)
+                        .with("files", names)
+                        .with("more", others)
+                : Message.of("correction.done").with("rows", rows).with("files", names);
     }
 }

@@ -87,7 +87,7 @@ final class EventCounts {
             of.file("landed");
             of.landedBytes().inc(landed.bytes());
         } else if (event instanceof FileValidated validated) {
-            if (validated.notes().stream().anyMatch(OversizedNote::matches)) {
+            if (validated.codedNotes().stream().anyMatch(OversizedNote::matches)) {
                 of(validated.file().dataset()).oversized().inc();
             }
         } else if (event instanceof FileSealed sealed) {

@@ -14,6 +14,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -51,22 +52,26 @@ public final class LedgerEvents {
         Instant time = Objects.requireNonNull(entry.timings().get(LedgerEntry.SEALED), "an entry has its own time");
         return switch (entry.status()) {
             case FAILED -> {
-                Failure failure = entry.failure().orElse(new Failure("sealing", "unknown", "no reason was kept"));
+                Failure failure =
+                        entry.failure().orElse(new Failure("sealing", "unknown", Message.of("file.no-reason")));
                 yield List.of(StageEvent.ofFile(
-                        file, time, new FileFailed(file, failure.stage(), failure.reason(), failure.message())));
+                        file,
+                        time,
+                        new FileFailed(file, failure.stage(), failure.reason(), failure.message(), failure.coded())));
             }
             case DUPLICATE -> {
-                String message = String.join("; ", entry.notes()) + "; nothing is stored twice";
+                Message message = Message.of("file.duplicate").with("note", Message.all(entry.codedNotes()));
                 yield List.of(StageEvent.ofFile(file, time, new FileFailed(file, "landing", "duplicate", message)));
             }
-            case CORRECTION -> List.of(StageEvent.ofFile(file, time, new FileCorrected(file, entry.notes())));
+            case CORRECTION ->
+                List.of(StageEvent.ofFile(file, time, new FileCorrected(file, entry.notes(), entry.codedNotes())));
             case WITHDRAWN ->
                 List.of(StageEvent.ofFile(
                         file,
                         time,
                         new FileWithdrawn(
                                 file,
-                                String.join("; ", entry.notes()),
+                                Message.all(entry.codedNotes()),
                                 entry.timings().getOrDefault(LedgerEntry.ARRIVED, time))));
             case SEALED ->
                 List.of(
@@ -78,7 +83,8 @@ public final class LedgerEvents {
                                         entry.rows(),
                                         entry.rejectsByRule(),
                                         entry.firstRejects(),
-                                        entry.notes())),
+                                        entry.notes(),
+                                        entry.codedNotes())),
                         StageEvent.ofFile(
                                 file,
                                 time,

@@ -2,6 +2,7 @@ package io.landfall.job.landing;
 
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import io.landfall.job.landing.InboxReader.InaccessibleException;
 import io.landfall.job.landing.InboxReader.MountException;
 import java.io.FileNotFoundException;
@@ -39,8 +40,7 @@ final class AllInputs implements Inputs {
         try {
             return hdfs.open(path(input));
         } catch (FileNotFoundException e) {
-            throw new InaccessibleException(
-                    GONE, "its content is no longer on HDFS; fetch it again with ./landfall fetch");
+            throw new InaccessibleException(GONE, Message.of("file.fetched-gone"));
         }
     }
 

@@ -7,6 +7,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
+import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.InboxReader.InaccessibleException;
 import java.io.IOException;
@@ -65,12 +66,17 @@ final class ClearInbox {
                 reader.patiently(() -> clear(file, version, policy.get()));
             }
         } catch (InaccessibleException e) {
-            return Optional.of(event(file, closed, "kept", "it stays in the inbox: " + e.getMessage()));
+            return Optional.of(
+                    event(file, closed, "kept", Message.of("inbox.kept").with("reason", e.coded())));
         }
         return Optional.of(
                 policy.get() == After.ARCHIVE
-                        ? event(file, closed, "archived", "it lies in " + ARCHIVE + "/" + file.dataset() + " now")
-                        : event(file, closed, "deleted", "the untouched copy on HDFS stays"));
+                        ? event(
+                                file,
+                                closed,
+                                "archived",
+                                Message.of("inbox.archived").with("folder", ARCHIVE + "/" + file.dataset()))
+                        : event(file, closed, "deleted", Message.of("inbox.deleted")));
     }
 
     private boolean clear(FileRef file, Version version, After policy) throws IOException, InaccessibleException {
@@ -89,7 +95,7 @@ final class ClearInbox {
         return true;
     }
 
-    private static StageEvent event(FileRef file, Instant closed, String action, String detail) {
+    private static StageEvent event(FileRef file, Instant closed, String action, Message detail) {
         return StageEvent.ofFile(file, closed, new FileCleared(file, action, detail));
     }
 }

@@ -1,6 +1,7 @@
 package io.landfall.job.landing;
 
 import io.landfall.contract.dataset.Companion;
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,9 +37,7 @@ final class CompanionParameters {
             Present file = present.get(companion.name());
             if (file == null && companion.required()) {
                 throw new UnreadableFileException(
-                        "missing-companion",
-                        "its companion, the file of the same name that ends with " + companion.suffix()
-                                + ", did not come; put both into the inbox together");
+                        "missing-companion", Message.of("companion.missing").with("suffix", companion.suffix()));
             }
             if (file != null && !companion.parameters().isEmpty()) {
                 try (InputStream in = file.content().open()) {

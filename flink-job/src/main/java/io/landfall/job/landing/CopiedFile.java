@@ -3,6 +3,7 @@ package io.landfall.job.landing;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
+import io.landfall.contract.message.Message;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +29,7 @@ record CopiedFile(
     }
 
     /** One that could not be read. */
-    static CopiedFile refused(ClaimedFile claimed, String reason, String message) {
+    static CopiedFile refused(ClaimedFile claimed, String reason, Message message) {
         return failed(claimed, "", new Failure("landing", reason, message));
     }
 

@@ -6,6 +6,7 @@ import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.Claim.Reprocess;
@@ -38,7 +39,7 @@ import org.apache.hadoop.fs.FSDataOutputStream;
  * difference.
  */
 final class CopyFiles {
-    static final String CHANGED = "it changed while it was copied; it is taken again when it stops changing";
+    static final Message CHANGED = Message.of("file.changed");
 
     /** The mount takes its time for each file, whatever its size. */
     private static final int FILES_AT_ONCE = 4;
@@ -88,7 +89,7 @@ final class CopyFiles {
         try {
             made = copy.copy(input(file), md5, place.path(), () -> new ScanInPassing(contract, rangeBytes));
         } catch (InaccessibleException e) {
-            return nothing(CopiedFile.refused(file, e.reason(), String.valueOf(e.getMessage())));
+            return nothing(CopiedFile.refused(file, e.reason(), e.coded()));
         }
         if (made.isEmpty()) {
             return nothing(CopiedFile.refused(file, "changed", CHANGED));
@@ -113,7 +114,7 @@ final class CopyFiles {
         try {
             return new CopiedFile(file, sha256, md5, scan.finish(), Optional.empty(), List.of());
         } catch (UnreadableFileException e) {
-            return CopiedFile.failed(file, sha256, new Failure("landing", e.reason(), e.explanation()));
+            return CopiedFile.failed(file, sha256, new Failure("landing", e.reason(), e.coded()));
         }
     }
 
@@ -183,7 +184,7 @@ final class CopyFiles {
         try {
             content = inputs.patiently(input(file), () -> once(input(file)));
         } catch (InaccessibleException e) {
-            return new SmallFile(CopiedFile.refused(file, e.reason(), String.valueOf(e.getMessage())), nothing);
+            return new SmallFile(CopiedFile.refused(file, e.reason(), e.coded()), nothing);
         }
         if (content.isEmpty()) {
             return new SmallFile(CopiedFile.refused(file, "changed", CHANGED), nothing);
@@ -223,7 +224,7 @@ final class CopyFiles {
             Inspection inspection = new InspectContent(contract, rangeBytes).inspect(new BytesOriginal(content));
             return new CopiedFile(file, sha256, Optional.empty(), Optional.of(inspection), Optional.empty(), List.of());
         } catch (UnreadableFileException e) {
-            return CopiedFile.failed(file, sha256, new Failure("landing", e.reason(), e.explanation()));
+            return CopiedFile.failed(file, sha256, new Failure("landing", e.reason(), e.coded()));
         }
     }
 
@@ -240,8 +241,7 @@ final class CopyFiles {
             return nothing(CopiedFile.refused(
                     file,
                     "missing-on-hdfs",
-                    "the ledger entry of generation " + reprocess.generation()
-                            + " was removed; put the file into the inbox again"));
+                    Message.of("file.entry-removed").with("generation", reprocess.generation())));
         }
         List<KeptCompanion> companions = Stream.concat(
                         earlier.get().companions().stream()

@@ -1,5 +1,6 @@
 package io.landfall.job.landing;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.ReadOnlyChannel;
 import io.landfall.format.source.UnreadableFileException;
@@ -58,8 +59,7 @@ public final class HdfsOriginal implements Original {
             }
             int read = read(target, (int) Math.min(Math.min(target.remaining(), MAX_READ), left()));
             if (read < 0) {
-                throw new UnreadableFileException(
-                        UnreadableFileException.ALTERED, "its raw copy is shorter than its manifest says");
+                throw new UnreadableFileException(UnreadableFileException.ALTERED, Message.of("file.raw-short"));
             }
             advance(read);
             return read;

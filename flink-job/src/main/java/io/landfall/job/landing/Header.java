@@ -4,6 +4,8 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules.UnexpectedColumns;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.source.UnreadableFileException;
 import java.nio.ByteBuffer;
@@ -74,8 +76,9 @@ public final class Header {
                 if (fields.size() >= MAX_FIELDS) {
                     throw new UnreadableFileException(
                             "too-many-columns",
-                            "the header has more than " + MAX_FIELDS + " columns; perhaps '" + c
-                                    + "' is not its delimiter");
+                            Message.of("text.many-columns")
+                                    .with("max", MAX_FIELDS)
+                                    .with("delimiter", c));
                 }
             } else {
                 started = true;
@@ -96,9 +99,7 @@ public final class Header {
                     .toString();
         } catch (CharacterCodingException e) {
             throw new UnreadableFileException(
-                    "charset",
-                    "the header is not written in " + charset
-                            + ", which the contract declares; save the file in it, or declare the charset that it has");
+                    "charset", Message.of("text.header-charset").with("charset", charset));
         }
     }
 
@@ -125,7 +126,7 @@ public final class Header {
      *
      * @return warnings about a file that is accepted
      */
-    static List<String> check(List<String> header, DatasetContract contract) throws UnreadableFileException {
+    static List<Message> check(List<String> header, DatasetContract contract) throws UnreadableFileException {
         int[] columnOfField = columnOfField(header, contract);
         refuseAmbiguous(header, contract);
         List<Column> missing = new ArrayList<>();
@@ -135,54 +136,65 @@ public final class Header {
                 missing.add(contract.columns().get(c));
             }
         }
-        List<String> unexpected = new ArrayList<>();
+        List<Message> unexpected = new ArrayList<>();
         for (int i = 0; i < columnOfField.length; i++) {
             if (columnOfField[i] < 0) {
                 unexpected.add(
-                        header.get(i).isEmpty() ? "number " + (i + 1) + " (without a name)" : quoted(header.get(i)));
+                        header.get(i).isEmpty()
+                                ? Message.of("text.unnamed-column").with("position", i + 1)
+                                : Message.text(quoted(header.get(i))));
             }
         }
         return check(missing, unexpected, header, contract);
     }
 
     /** Judges missing columns and those that no rule names. */
-    static List<String> check(
-            List<Column> missing, List<String> unexpected, List<String> header, DatasetContract contract)
+    static List<Message> check(
+            List<Column> missing, List<Message> unexpected, List<String> header, DatasetContract contract)
             throws UnreadableFileException {
-        List<String> mandatory = named(missing, Column.Presence.MANDATORY);
+        List<Message> mandatory = named(missing, Column.Presence.MANDATORY);
         if (!mandatory.isEmpty()) {
             throw new UnreadableFileException(
                     "missing-columns",
-                    "the file lacks the column" + (mandatory.size() > 1 ? "s " : " ") + listed(mandatory)
-                            + ", which the contract requires; it has "
-                            + (header.isEmpty()
-                                    ? "none that the contract knows"
-                                    : listed(header.stream().map(Header::quoted).toList())));
+                    Message.of("file.missing-columns")
+                            .with("count", mandatory.size())
+                            .with("columns", listed(mandatory))
+                            .with(
+                                    "found",
+                                    header.isEmpty()
+                                            ? Message.of("file.no-known-columns")
+                                            : listed(header.stream()
+                                                    .map(Header::quoted)
+                                                    .toList())));
         }
         UnexpectedColumns policy = contract.fileRules().unexpected();
         if (policy == UnexpectedColumns.REJECT && !unexpected.isEmpty()) {
             throw new UnreadableFileException(
                     "unexpected-columns",
-                    "the file has the column" + (unexpected.size() > 1 ? "s " : " ") + listed(unexpected)
-                            + ", which the contract doesn't name and doesn't permit; take them out, or declare them");
+                    Message.of("file.unexpected-columns")
+                            .with("count", unexpected.size())
+                            .with("columns", listed(unexpected)));
         }
-        List<String> notes = new ArrayList<>();
-        List<String> desirable = named(missing, Column.Presence.DESIRABLE);
+        List<Message> notes = new ArrayList<>();
+        List<Message> desirable = named(missing, Column.Presence.DESIRABLE);
         if (!desirable.isEmpty()) {
-            notes.add("desirable columns are missing: " + listed(desirable));
+            notes.add(Message.of("note.missing-columns").with("columns", listed(desirable)));
         }
         if (policy == UnexpectedColumns.WARN && !unexpected.isEmpty()) {
-            notes.add("columns that the contract doesn't name were left out: " + listed(unexpected));
+            notes.add(Message.of("note.unknown-columns").with("columns", listed(unexpected)));
         }
         return notes;
     }
 
-    private static List<String> named(List<Column> columns, Column.Presence presence) {
+    private static List<Message> named(List<Column> columns, Column.Presence presence) {
         return columns.stream()
                 .filter(column ->
                         column.presence() == presence && column.fromName().isEmpty())
-                .map(column -> "'" + column.source() + "'"
-                        + (column.position() > 0 ? " (field " + column.position() + ")" : ""))
+                .map(column -> column.position() > 0
+                        ? Message.of("text.column-at")
+                                .with("column", column.source())
+                                .with("position", column.position())
+                        : Message.text("'" + column.source() + "'"))
                 .toList();
     }
 
@@ -194,9 +206,9 @@ public final class Header {
             if (times > 1) {
                 throw new UnreadableFileException(
                         "duplicate-column",
-                        "the header names the column '" + column.source() + "' " + times
-                                + " times, and it is unclear which one is meant; rename one of them, or let the"
-                                + " contract give its landfall.position");
+                        Message.of("text.duplicate-column")
+                                .with("column", column.source())
+                                .with("times", times));
             }
         }
     }
@@ -205,8 +217,7 @@ public final class Header {
         return "'" + UntrustedText.line(name, LONGEST_TOLD) + "'";
     }
 
-    private static String listed(List<String> names) {
-        String all = String.join(", ", names.subList(0, Math.min(NAMES_TOLD, names.size())));
-        return names.size() > NAMES_TOLD ? all + " and " + (names.size() - NAMES_TOLD) + " more" : all;
+    private static Message listed(List<?> names) {
+        return Phrases.first(names, NAMES_TOLD);
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.job.landing;
 
+import io.landfall.contract.message.Message;
 import io.landfall.job.arrival.FileNameCodec;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,9 +42,17 @@ final class InboxReader implements Inputs {
         private static final long serialVersionUID = 1L;
         private final String reason;
 
-        InaccessibleException(String reason, String message) {
-            super(message);
+        private final Message coded;
+
+        InaccessibleException(String reason, Message message) {
+            super(message.english());
+            this.coded = message;
             this.reason = reason;
+        }
+
+        /** The message for any language. */
+        Message coded() {
+            return coded;
         }
 
         String reason() {
@@ -56,7 +65,7 @@ final class InboxReader implements Inputs {
         Path folder = inbox.resolve(dataset);
         Path source = FileNameCodec.path(folder, name).normalize();
         if (!source.startsWith(folder) || source.equals(folder)) {
-            throw new InaccessibleException("unsafe-name", "its name leads out of the inbox");
+            throw new InaccessibleException("unsafe-name", Message.of("file.unsafe-name"));
         }
         return source;
     }
@@ -118,16 +127,14 @@ final class InboxReader implements Inputs {
                 return work.call();
             } catch (NoSuchFileException e) {
                 if (answers()) {
-                    throw new InaccessibleException(
-                            "vanished", "it vanished from the inbox before it was copied; put it there again");
+                    throw new InaccessibleException("vanished", Message.of("file.vanished"));
                 }
             } catch (AccessDeniedException e) {
-                throw new InaccessibleException(
-                        "unreadable", "it can't be read: permission denied; let Landfall's user read it, and touch it");
+                throw new InaccessibleException("unreadable", Message.of("file.denied"));
             } catch (MountException e) {
                 if (answers() && ++tries >= TRIES) {
                     throw new InaccessibleException(
-                            "unreadable", "it can't be read from the inbox (" + e.getCause() + "); put it there again");
+                            "unreadable", Message.of("file.unreadable").with("error", e.getCause()));
                 }
             } catch (IOException | RuntimeException | InaccessibleException e) {
                 throw e;

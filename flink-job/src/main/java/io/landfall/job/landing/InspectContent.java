@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Glob;
 import io.landfall.format.RecordReaders;
 import io.landfall.format.container.Container;
@@ -35,7 +36,7 @@ final class InspectContent {
     private final DatasetContract contract;
     private final long rangeBytes;
     private final List<EntryCompanion> companions = new ArrayList<>();
-    private final List<String> notes = new ArrayList<>();
+    private final List<Message> notes = new ArrayList<>();
 
     InspectContent(DatasetContract contract, long rangeBytes) {
         this.contract = contract;
@@ -76,17 +77,17 @@ final class InspectContent {
                 others.stream().filter(entry -> isIncluded(globs, entry.name())).toList();
         List<Container.Entry> data = matching.isEmpty() ? others : matching;
         if (data.isEmpty()) {
-            throw new UnreadableFileException("no-entries", "the zip holds no file with rows; put the data into it");
+            throw new UnreadableFileException("no-entries", Message.of("zip.empty"));
         }
         if (data.size() > MOST_FILES) {
             throw new UnreadableFileException(
                     "too-many-entries",
-                    "the zip holds " + data.size() + " files with rows, more than " + MOST_FILES
-                            + "; put the files into the inbox unpacked, where small ones are processed together");
+                    Message.of("zip.many-files").with("files", data.size()).with("max", MOST_FILES));
         }
         if (data.size() < others.size()) {
-            notes.add((others.size() - data.size()) + " files in the zip were left out, since their names don't match "
-                    + String.join(" or ", contract.arrival().include()));
+            notes.add(Message.of("note.zip-left-out")
+                    .with("files", others.size() - data.size())
+                    .with("patterns", contract.arrival().include()));
         }
         return data;
     }
@@ -101,7 +102,10 @@ final class InspectContent {
             byte[] content = in.readNBytes(MAX_COMPANION_BYTES + 1);
             if (content.length > MAX_COMPANION_BYTES) {
                 throw new UnreadableFileException(
-                        "companion", entry.name() + " is longer than " + (MAX_COMPANION_BYTES >> 20) + " MB");
+                        "companion",
+                        Message.of("companion.long-in-zip")
+                                .with("file", entry.name())
+                                .with("megabytes", MAX_COMPANION_BYTES >> 20));
             }
             return content;
         }
@@ -151,8 +155,8 @@ final class InspectContent {
                 List<Column> missing = contract.columns().stream()
                         .filter(column -> reader.missing().contains(column.source()))
                         .toList();
-                List<String> unexpected = reader.unexpected().stream()
-                        .map(name -> "'" + name + "'")
+                List<Message> unexpected = reader.unexpected().stream()
+                        .map(name -> Message.text("'" + name + "'"))
                         .toList();
                 notes.addAll(Header.check(missing, unexpected, present(header, missing), contract));
                 entries.add(new Entry(entry.number(), entry.name(), false, 0, counter.rows));
@@ -201,7 +205,7 @@ final class InspectContent {
         }
 
         @Override
-        public void malformed(long line, String rule, String reason, byte[] raw, int offset, int length) {
+        public void malformed(long line, String rule, Message reason, byte[] raw, int offset, int length) {
             rows++;
         }
     }

@@ -1,6 +1,7 @@
 package io.landfall.job.landing;
 
 import io.landfall.contract.dataset.Companion;
+import io.landfall.contract.message.Message;
 import io.landfall.job.landing.LandedFile.Entry;
 import java.util.List;
 
@@ -19,7 +20,7 @@ record Inspection(
         List<String> header,
         List<Entry> entries,
         List<RecordRange> ranges,
-        List<String> notes,
+        List<Message> notes,
         List<EntryCompanion> companions) {
 
     /** Copies the lists. */

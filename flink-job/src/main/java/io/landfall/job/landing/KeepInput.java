@@ -35,7 +35,7 @@ public final class KeepInput {
                     .orElseThrow(() -> new UnreadableFileException("changed", CopyFiles.CHANGED));
             hdfs.publish(made.temporary(), place.path());
         } catch (InaccessibleException e) {
-            throw new UnreadableFileException(e.reason(), String.valueOf(e.getMessage()));
+            throw new UnreadableFileException(e.reason(), e.coded());
         }
         return hdfs.readExisting(place.path());
     }

@@ -3,6 +3,7 @@ package io.landfall.job.landing;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.KeptCompanion;
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.arrival.ArrivalNotice.CompanionFile;
 import io.landfall.job.landing.InboxReader.InaccessibleException;
@@ -46,7 +47,10 @@ final class LandCompanions {
             String target = path(rawPath, file.companion());
             if (file.bytes() > MAX_BYTES) {
                 throw new UnreadableFileException(
-                        "companion", "its companion " + file.name() + " is longer than " + (MAX_BYTES >> 30) + " GB");
+                        "companion",
+                        Message.of("companion.too-long-to-keep")
+                                .with("file", file.name())
+                                .with("gigabytes", MAX_BYTES >> 30));
             }
             Optional<CopyFile.Copy<CopyFile.Witness>> copy = copies.copy(
                     new Inputs.Input(claimed.file().dataset(), file.name(), file.bytes(), file.modified()),
@@ -55,9 +59,7 @@ final class LandCompanions {
                     () -> CopyFile.Witness.NONE);
             if (copy.isEmpty()) {
                 throw new UnreadableFileException(
-                        "changed",
-                        "its companion " + file.name() + " changed while it was copied; both are taken again when they"
-                                + " stop changing");
+                        "changed", Message.of("companion.changed").with("file", file.name()));
             }
             hdfs.publish(copy.get().temporary(), target);
             kept.add(new KeptCompanion(

@@ -15,6 +15,7 @@ import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.event.LedgerEvents;
@@ -117,7 +118,7 @@ public final class LandUnit {
         } catch (InvalidContractException | FileNotFoundException e) {
             Failure failure = LostFile.failure(STAGE, e);
             List<LandedFile> files = claim.files().stream()
-                    .map(file -> stopped(CopiedFile.refused(file, "", ""), Optional.empty(), failure))
+                    .map(file -> stopped(CopiedFile.refused(file, "", Message.NONE), Optional.empty(), failure))
                     .toList();
             return new Manifest(
                     claim.unit(), claim.date(), "", "", clock.instant(), files, List.of(), Optional.empty());
@@ -214,9 +215,9 @@ public final class LandUnit {
             checkRows(inspection, contract);
             return landed(copied, raw.get(), inspection, companions(contract, folder, copied, inspection));
         } catch (UnreadableFileException e) {
-            return stopped(copied, raw, new Failure(STAGE, e.reason(), e.explanation()));
+            return stopped(copied, raw, new Failure(STAGE, e.reason(), e.coded()));
         } catch (InaccessibleException e) {
-            return stopped(copied, raw, new Failure(STAGE, e.reason(), String.valueOf(e.getMessage())));
+            return stopped(copied, raw, new Failure(STAGE, e.reason(), e.coded()));
         } catch (IOException e) {
             if (claim.reprocess().isEmpty()) {
                 throw e;
@@ -230,9 +231,7 @@ public final class LandUnit {
         if (rows > FileRules.MOST_ROWS_WITH_KEYS && !contract.fileRules().keys().isEmpty()) {
             throw new UnreadableFileException(
                     "too-many-rows",
-                    "it has " + rows + " rows; values can be checked to be unique in files of at most "
-                            + FileRules.MOST_ROWS_WITH_KEYS + " rows: send it in parts, or leave unique and primaryKey"
-                            + " out of the contract");
+                    Message.of("file.many-keys").with("rows", rows).with("max", FileRules.MOST_ROWS_WITH_KEYS));
         }
     }
 
@@ -241,15 +240,15 @@ public final class LandUnit {
         if (checksum.isPresent() && !copied.agrees(checksum.get())) {
             throw new UnreadableFileException(
                     "checksum",
-                    "its content is not what its checksum file says (" + checksum.get() + "; it has sha256:"
-                            + copied.sha256() + "); put both into the inbox again");
+                    Message.of("file.checksum").with("expected", checksum.get()).with("sha256", copied.sha256()));
         }
         Checksum wanted = contract.arrival().checksum();
         if (wanted != Checksum.OPTIONAL && checksum.isEmpty()) {
             throw new UnreadableFileException(
                     "no-checksum",
-                    "its checksum file did not come: put " + copied.file().name() + "."
-                            + wanted.name().toLowerCase(Locale.ROOT) + " beside it, and both into the inbox again");
+                    Message.of("file.no-checksum")
+                            .with("file", copied.file().name())
+                            .with("kind", wanted.name().toLowerCase(Locale.ROOT)));
         }
     }
 
@@ -297,7 +296,7 @@ public final class LandUnit {
     }
 
     private static LandedFile duplicate(CopiedFile copied, FileRef holder, Optional<RawCopy> raw) {
-        String note = "the same content counts as " + holder.name();
+        Message note = Message.of("note.same-content").with("file", holder.name());
         return stopped(copied, raw, Optional.empty(), Optional.of(holder.key()), List.of(note));
     }
 
@@ -306,7 +305,7 @@ public final class LandUnit {
             Optional<RawCopy> raw,
             Optional<Failure> failure,
             Optional<String> duplicateOf,
-            List<String> notes) {
+            List<Message> notes) {
         ClaimedFile claimed = copied.claimed();
         return new LandedFile(
                 claimed.file(),

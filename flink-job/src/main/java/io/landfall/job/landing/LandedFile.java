@@ -1,9 +1,13 @@
 package io.landfall.job.landing;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -29,6 +33,7 @@ import java.util.Optional;
  * @param notes what its sender should read
  * @param companions what came with it
  * @param parameters values of its companions by {@code <companion>.<key>}
+ * @param codedNotes the notes for any language
  */
 public record LandedFile(
         FileRef file,
@@ -45,7 +50,10 @@ public record LandedFile(
         List<RecordRange> ranges,
         List<String> notes,
         List<KeptCompanion> companions,
-        Map<String, String> parameters) {
+        Map<String, String> parameters,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<Message> codedNotes) {
     /** Copies the collections. */
     public LandedFile {
         header = List.copyOf(header);
@@ -54,6 +62,43 @@ public record LandedFile(
         notes = List.copyOf(notes);
         companions = List.copyOf(companions);
         parameters = Map.copyOf(parameters);
+        codedNotes = Message.beside(codedNotes, notes);
+    }
+
+    /** Takes the English notes from the messages. */
+    public LandedFile(
+            FileRef file,
+            long bytes,
+            Instant modified,
+            Instant arrivedAt,
+            String sha256,
+            Optional<RawCopy> raw,
+            Optional<Failure> failure,
+            Optional<String> duplicateOf,
+            String charset,
+            List<String> header,
+            List<Entry> entries,
+            List<RecordRange> ranges,
+            List<Message> notes,
+            List<KeptCompanion> companions,
+            Map<String, String> parameters) {
+        this(
+                file,
+                bytes,
+                modified,
+                arrivedAt,
+                sha256,
+                raw,
+                failure,
+                duplicateOf,
+                charset,
+                header,
+                entries,
+                ranges,
+                Message.inEnglish(notes),
+                companions,
+                parameters,
+                notes);
     }
 
     /**
@@ -88,7 +133,7 @@ public record LandedFile(
     }
 
     LandedFile withHeader(List<String> names) {
-        return with(names, notes, companions, parameters);
+        return with(names, codedNotes, companions, parameters);
     }
 
     /** The same without what was read from the file and its companions, but for its header. */
@@ -97,7 +142,7 @@ public record LandedFile(
     }
 
     private LandedFile with(
-            List<String> names, List<String> texts, List<KeptCompanion> kept, Map<String, String> values) {
+            List<String> names, List<Message> texts, List<KeptCompanion> kept, Map<String, String> values) {
         return new LandedFile(
                 file,
                 bytes,

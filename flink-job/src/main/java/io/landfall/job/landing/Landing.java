@@ -68,12 +68,7 @@ public final class Landing {
         return StageEvent.ofFile(
                 file,
                 waiting.seenAt(),
-                new FileArrived(
-                        file,
-                        waiting.bytes(),
-                        waiting.modified(),
-                        ArrivalState.WAITING,
-                        Optional.of(waiting.reason())));
+                new FileArrived(file, waiting.bytes(), waiting.modified(), ArrivalState.WAITING, waiting.coded()));
     }
 
     private static StageEvent event(MountSeen seen, String inbox) {
@@ -83,7 +78,7 @@ public final class Landing {
                 StageEvent.FLINK_JOB,
                 seen.seenAt(),
                 EventType.MOUNT.sequence(),
-                new MountChanged(inbox, seen.state(), seen.detail()));
+                new MountChanged(inbox, seen.state(), seen.coded()));
     }
 
     /** Takes the files of closed generations out of the inbox, where their contract says so. */

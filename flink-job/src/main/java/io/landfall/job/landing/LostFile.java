@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -19,8 +20,6 @@ import org.apache.hadoop.hdfs.BlockMissingException;
  * not answer, and every file waits. A missing block is of the second kind, since its DataNode may come back.
  */
 public final class LostFile {
-    private static final String AGAIN =
-            "; process the file again with reprocess, or, if its raw copy is lost, put it into the inbox again";
 
     private LostFile() {}
 
@@ -32,18 +31,18 @@ public final class LostFile {
      */
     public static Failure failure(String stage, Exception e) throws IOException {
         if (e instanceof UnreadableFileException unreadable) {
-            return new Failure(stage, unreadable.reason(), unreadable.explanation());
+            return new Failure(stage, unreadable.reason(), unreadable.coded());
         }
         if (e instanceof FileNotFoundException) {
-            return new Failure(stage, "missing-on-hdfs", "a part of it is missing on HDFS: " + firstLine(e) + AGAIN);
+            return new Failure(stage, "missing-on-hdfs", Message.of("file.lost").with("error", firstLine(e)));
         }
         if (e instanceof InvalidContractException) {
             return new Failure(
-                    stage, "contract", "the contract that it landed under can't be read: " + firstLine(e) + AGAIN);
+                    stage, "contract", Message.of("file.contract-unreadable").with("error", firstLine(e)));
         }
         if (isDamage(e)) {
             return new Failure(
-                    stage, "damaged-on-hdfs", "what is kept of it on HDFS is damaged: " + firstLine(e) + AGAIN);
+                    stage, "damaged-on-hdfs", Message.of("file.damaged").with("error", firstLine(e)));
         }
         if (e instanceof RuntimeException defect) {
             throw defect;
@@ -60,10 +59,7 @@ public final class LostFile {
     static Failure ofReprocess(RawCopy copy, IOException e) throws IOException {
         if (e instanceof BlockMissingException || e instanceof ChecksumException) {
             return new Failure(
-                    "landing",
-                    "block-missing",
-                    "no DataNode has a good copy of a block of " + copy.path()
-                            + " now; process it again when all of them run");
+                    "landing", "block-missing", Message.of("file.block-missing").with("path", copy.path()));
         }
         return failure("landing", e);
     }

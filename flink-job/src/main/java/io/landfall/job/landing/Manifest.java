@@ -129,7 +129,7 @@ public record Manifest(
                 .content(file.raw(), file.sha256())
                 .contract(contractVersion, contractSha256)
                 .time(LedgerEntry.ARRIVED, file.arrivedAt())
-                .notes(file.notes())
+                .codedNotes(file.codedNotes())
                 .companions(file.companions(), file.parameters());
         file.failure().ifPresent(entry::failed);
         file.duplicateOf().ifPresent(entry::duplicateOf);

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.Companion.Parameter;
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.text.TextCharset;
 import java.io.IOException;
@@ -64,14 +65,15 @@ final class ParameterFile {
             throws UnreadableFileException {
         Map<String, String> values = new TreeMap<>();
         collect(fileName, companion.name(), tree(fileName, content, charsetOfFile), values);
-        List<String> problems = new ArrayList<>();
+        List<Message> problems = new ArrayList<>();
         for (Parameter parameter : companion.parameters()) {
             Optional<String> value = Optional.ofNullable(values.get(companion.name() + "." + parameter.key()));
             problem(parameter, value).ifPresent(problems::add);
         }
         if (!problems.isEmpty()) {
             throw new UnreadableFileException(
-                    "companion", "its companion " + fileName + " breaks the contract: " + String.join("; ", problems));
+                    "companion",
+                    Message.of("companion.invalid").with("file", fileName).with("problems", problems));
         }
         return values;
     }
@@ -79,19 +81,25 @@ final class ParameterFile {
     private static JsonNode tree(String fileName, byte[] content, String charsetOfFile) throws UnreadableFileException {
         if (content.length > MAX_BYTES) {
             throw new UnreadableFileException(
-                    "companion", "its companion " + fileName + " is longer than " + (MAX_BYTES >> 20) + " MB");
+                    "companion",
+                    Message.of("companion.too-long").with("file", fileName).with("megabytes", MAX_BYTES >> 20));
         }
         try {
             return parsed(decoded(fileName, content, charsetOfFile));
         } catch (JsonProcessingException e) {
-            String place = e.getLocation() == null
-                    ? ""
-                    : " in line " + e.getLocation().getLineNr() + ", column "
-                            + e.getLocation().getColumnNr();
+            Message place = e.getLocation() == null
+                    ? Message.NONE
+                    : Message.of("companion.place")
+                            .with("line", e.getLocation().getLineNr())
+                            .with("column", e.getLocation().getColumnNr());
             throw new UnreadableFileException(
                     "companion",
-                    "its companion " + fileName + " is no YAML" + place + ": "
-                            + e.getOriginalMessage().lines().findFirst().orElse(""));
+                    Message.of("companion.syntax")
+                            .with("file", fileName)
+                            .with("place", place)
+                            .with(
+                                    "error",
+                                    e.getOriginalMessage().lines().findFirst().orElse("")));
         }
     }
 
@@ -101,7 +109,7 @@ final class ParameterFile {
             return TextCharset.decodeBeside(charsetOfFile, content);
         } catch (IOException e) {
             throw new UnreadableFileException(
-                    "companion", "its companion " + fileName + " is not written in UTF-8; save it so");
+                    "companion", Message.of("companion.charset").with("file", fileName));
         }
     }
 
@@ -120,8 +128,10 @@ final class ParameterFile {
         if (path.length() > MAX_KEY) {
             throw new UnreadableFileException(
                     "companion",
-                    "its companion " + fileName + " has a key of more than " + MAX_KEY
-                            + " characters, with the keys above it: '" + path.substring(0, 80) + "…'; shorten it");
+                    Message.of("companion.long-key")
+                            .with("file", fileName)
+                            .with("max", MAX_KEY)
+                            .with("key", path.substring(0, 80)));
         }
         if (node.isObject()) {
             for (Map.Entry<String, JsonNode> each : node.properties()) {
@@ -137,45 +147,59 @@ final class ParameterFile {
         if (values.size() > MAX_VALUES) {
             throw new UnreadableFileException(
                     "companion",
-                    "its companion " + fileName + " holds more than " + MAX_VALUES
-                            + " values; leave those out that are no parameters");
+                    Message.of("companion.many-values").with("file", fileName).with("max", MAX_VALUES));
         }
     }
 
-    private static Optional<String> problem(Parameter parameter, Optional<String> value) {
-        String key = "'" + parameter.key() + "'";
+    private static Optional<Message> problem(Parameter parameter, Optional<String> value) {
+        String key = parameter.key();
         if (value.isEmpty()) {
-            return parameter.required() ? Optional.of(key + " is missing, and required") : Optional.empty();
+            return parameter.required()
+                    ? Optional.of(Message.of("companion.required").with("key", key))
+                    : Optional.empty();
         }
         String text = value.get();
         String shown = text.length() <= 80 ? text : text.substring(0, 80) + "…";
         boolean numeric = parameter.minimum().isPresent() || parameter.maximum().isPresent();
         if (numeric && !Companion.NUMBER.matcher(text).matches()) {
-            return Optional.of(key + " is '" + shown + "', not a number");
+            return Optional.of(Message.of("companion.number").with("key", key).with("value", shown));
         }
         if (parameter
                 .minimum()
                 .filter(least -> new BigDecimal(text).compareTo(least) < 0)
                 .isPresent()) {
-            return Optional.of(key + " is " + shown + ", less than "
-                    + parameter.minimum().map(BigDecimal::toPlainString).orElse(""));
+            return Optional.of(Message.of("companion.minimum")
+                    .with("key", key)
+                    .with("value", shown)
+                    .with(
+                            "minimum",
+                            parameter.minimum().map(BigDecimal::toPlainString).orElse("")));
         }
         if (parameter
                 .maximum()
                 .filter(most -> new BigDecimal(text).compareTo(most) > 0)
                 .isPresent()) {
-            return Optional.of(key + " is " + shown + ", more than "
-                    + parameter.maximum().map(BigDecimal::toPlainString).orElse(""));
+            return Optional.of(Message.of("companion.maximum")
+                    .with("key", key)
+                    .with("value", shown)
+                    .with(
+                            "maximum",
+                            parameter.maximum().map(BigDecimal::toPlainString).orElse("")));
         }
         if (parameter
                 .pattern()
                 .filter(wanted -> !com.google.re2j.Pattern.matches(wanted, text))
                 .isPresent()) {
-            return Optional.of(key + " is '" + shown + "', which does not match "
-                    + parameter.pattern().orElse(""));
+            return Optional.of(Message.of("companion.pattern")
+                    .with("key", key)
+                    .with("value", shown)
+                    .with("pattern", parameter.pattern().orElse("")));
         }
         if (!parameter.allowed().isEmpty() && !parameter.allowed().contains(text)) {
-            return Optional.of(key + " is '" + shown + "', none of " + String.join(", ", parameter.allowed()));
+            return Optional.of(Message.of("companion.enum")
+                    .with("key", key)
+                    .with("value", shown)
+                    .with("allowed", parameter.allowed()));
         }
         return Optional.empty();
     }

@@ -1,6 +1,7 @@
 package io.landfall.job.landing;
 
 import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.text.SignFinder;
 import java.io.ByteArrayOutputStream;
@@ -379,8 +380,7 @@ final class RecordScanner {
         }
         if (place == Place.IN_QUOTES || place == Place.ESCAPED_IN_QUOTES) {
             throw new UnreadableFileException(
-                    "unclosed-quote",
-                    "the quote opened in line " + quoteLine + " is never closed; close or double it there");
+                    "unclosed-quote", Message.of("text.unclosed-quote").with("line", quoteLine));
         }
         if (position > recordStart && linesToSkip == 0) {
             endRecord(position);
@@ -402,14 +402,11 @@ final class RecordScanner {
 
     private UnreadableFileException missingHeader() {
         if (position == 0) {
-            return new UnreadableFileException(
-                    "empty", "the file is empty; it needs at least the line that names the columns");
+            return new UnreadableFileException("empty", Message.of("text.empty"));
         }
         return phase == Phase.UNITS
-                ? new UnreadableFileException(
-                        "no-units", "the file ends behind its header; its second line must give the units")
-                : new UnreadableFileException(
-                        "no-header", "the file has no header line; its first line must name the columns");
+                ? new UnreadableFileException("no-units", Message.of("text.no-units"))
+                : new UnreadableFileException("no-header", Message.of("text.no-header"));
     }
 
     /** Takes the last record out of the rows. */
@@ -423,9 +420,7 @@ final class RecordScanner {
                         0,
                         Math.min(trailerPrefix.length, newestRecord.length))) {
             throw new UnreadableFileException(
-                    "no-trailer",
-                    "the file's last record (before line " + line + ") is not the trailer that its contract declares;"
-                            + " it may have been cut off: put the whole file into the inbox again");
+                    "no-trailer", Message.of("text.no-trailer").with("line", line));
         }
         RecordRange last = ranges.remove(ranges.size() - 1);
         while (last.start() > newestStart) {
@@ -438,12 +433,14 @@ final class RecordScanner {
     }
 
     private UnreadableFileException tooLong() {
-        String cause = place == Place.IN_QUOTES || place == Place.AFTER_QUOTE
-                ? "; perhaps the quote opened in line " + quoteLine + " is never closed"
-                : "; perhaps this is not a text file";
+        Message cause = place == Place.IN_QUOTES || place == Place.AFTER_QUOTE
+                ? Message.of("text.perhaps-quote").with("line", quoteLine)
+                : Message.of("text.perhaps-binary");
         return new UnreadableFileException(
                 "record-too-long",
-                "the record that starts in line " + recordLine + " is longer than " + (MAX_RECORD_BYTES >> 20) + " MB"
-                        + cause);
+                Message.of("text.long-record")
+                        .with("line", recordLine)
+                        .with("megabytes", MAX_RECORD_BYTES >> 20)
+                        .with("cause", cause));
     }
 }

@@ -8,6 +8,7 @@ import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
 import io.landfall.job.landing.Claim.Reprocess;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -44,8 +45,16 @@ public final class ReprocessFile {
     public static final class NotPossibleException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        NotPossibleException(String message) {
-            super(message);
+        private final Message coded;
+
+        NotPossibleException(Message message) {
+            super(message.english());
+            this.coded = message;
+        }
+
+        /** The message for any language. */
+        public Message coded() {
+            return coded;
         }
     }
 
@@ -80,7 +89,7 @@ public final class ReprocessFile {
             String dataset, String fileId, String commandId, Source source, Function<LedgerEntry, Terms> terms)
             throws IOException, NotPossibleException {
         if (!fileId.matches("[0-9a-f]{16}")) {
-            throw new NotPossibleException("a file id has 16 hex digits, not '" + fileId + "'");
+            throw new NotPossibleException(Message.of("reprocess.bad-id").with("fileId", fileId));
         }
         Optional<Claim> before = commands.read(commandId, fileId, Claim.class);
         return before.isPresent()
@@ -97,8 +106,10 @@ public final class ReprocessFile {
             if (newest.isEmpty()) {
                 throw new NotPossibleException(
                         known.open().isEmpty()
-                                ? "the ledger of " + dataset + " knows no file " + fileId
-                                : "file " + fileId + " is on its way for the first time; try again when it is done");
+                                ? Message.of("reprocess.unknown-file")
+                                        .with("dataset", dataset)
+                                        .with("fileId", fileId)
+                                : Message.of("reprocess.first-time").with("fileId", fileId));
             }
             String name = newest.get().file().name();
             if (!known.open().isEmpty()) {
@@ -110,7 +121,7 @@ public final class ReprocessFile {
                         .isPresent()) {
                     return claim.get();
                 }
-                throw new NotPossibleException(name + " is on its way right now; try again when it is done");
+                throw new NotPossibleException(Message.of("reprocess.busy").with("file", name));
             }
             LedgerEntry source = choice.of(known);
             Terms with = terms.apply(source);
@@ -146,29 +157,29 @@ public final class ReprocessFile {
     private LedgerEntry source(FileHistory.OfFile known) throws IOException, NotPossibleException {
         LedgerEntry newest = known.newest().orElseThrow();
         if (newest.status() == Status.CORRECTION) {
-            throw new NotPossibleException(
-                    newest.file().name() + " has corrected rows; process the files again that they are of");
+            throw new NotPossibleException(Message.of("reprocess.correction")
+                    .with("file", newest.file().name()));
         }
         for (int i = known.closed().size() - 1; i >= 0; i--) {
             LedgerEntry entry = known.closed().get(i);
             boolean hasContent = entry.status() != Status.DUPLICATE && entry.status() != Status.WITHDRAWN;
             if (hasContent && !entry.sha256().isEmpty() && hasContentOf(newest, entry)) {
                 if (entry.status() == Status.SEALED && entry.raw().isEmpty()) {
-                    throw new NotPossibleException(newest.file().name()
-                            + " was withdrawn, and its copy is removed; put it into the inbox again");
+                    throw new NotPossibleException(Message.of("reprocess.erased")
+                            .with("file", newest.file().name()));
                 }
                 return entry;
             }
         }
         if (newest.status() == Status.DUPLICATE) {
-            throw new NotPossibleException(newest.file().name()
-                    + " is a duplicate"
-                    + newest.duplicateOf().map(held -> " of " + held).orElse("")
-                    + "; process that one again, or put this one into the inbox again if that one has changed");
+            throw new NotPossibleException(Message.of("reprocess.duplicate")
+                    .with("file", newest.file().name())
+                    .with("original", newest.duplicateOf().orElseThrow()));
         }
         Optional<RawCopy> raw = newest.raw();
         if (raw.isEmpty() || !hdfs.exists(raw.get().path())) {
-            throw new NotPossibleException(newest.file().name() + " has no raw copy; put it into the inbox again");
+            throw new NotPossibleException(
+                    Message.of("reprocess.no-copy").with("file", newest.file().name()));
         }
         return newest;
     }

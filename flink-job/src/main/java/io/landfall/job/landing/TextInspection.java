@@ -3,6 +3,7 @@ package io.landfall.job.landing;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.CsvDialect.Trailer;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.Inspection.EntryCompanion;
 import io.landfall.job.landing.LandedFile.Entry;
@@ -50,9 +51,12 @@ final class TextInspection {
         if (header.isPresent() && !header.get().equals(names)) {
             throw new UnreadableFileException(
                     "entries-differ",
-                    "the files in it have different headers: '" + name + "' has " + names.size() + " columns ("
-                            + first(names) + "), the first one " + header.get().size() + " ("
-                            + first(header.get()) + "); put them into the inbox one by one");
+                    Message.of("zip.headers-differ")
+                            .with("file", name)
+                            .with("count", names.size())
+                            .with("columns", first(names))
+                            .with("firstCount", header.get().size())
+                            .with("firstColumns", first(header.get())));
         }
         header = Optional.of(names);
         long rows = scanned.ranges().stream().mapToLong(RecordRange::rows).sum();
@@ -76,21 +80,21 @@ final class TextInspection {
         if (!text.matches("\\d{1,18}")) {
             throw new UnreadableFileException(
                     "trailer",
-                    "field " + trailer.rowsField() + " of the trailer must be the number of rows; it is '"
-                            + text.substring(0, Math.min(40, text.length())) + "'");
+                    Message.of("text.trailer-field")
+                            .with("field", trailer.rowsField())
+                            .with("value", text.substring(0, Math.min(40, text.length()))));
         }
         if (Long.parseLong(text) != rows) {
             throw new UnreadableFileException(
                     "trailer",
-                    "the trailer says " + text + " rows, the file has " + rows
-                            + "; it may have been cut or joined: put the whole file into the inbox again");
+                    Message.of("text.trailer-rows").with("expected", text).with("rows", rows));
         }
     }
 
     /** Everything together. */
-    Inspection finish(List<EntryCompanion> companions, List<String> notes) throws UnreadableFileException {
+    Inspection finish(List<EntryCompanion> companions, List<Message> notes) throws UnreadableFileException {
         List<String> names = header.orElse(List.of());
-        List<String> all = new ArrayList<>(Header.check(names, contract));
+        List<Message> all = new ArrayList<>(Header.check(names, contract));
         all.addAll(notes);
         return new Inspection(charset, names, entries, ranges, all, companions);
     }

@@ -1,6 +1,7 @@
 package io.landfall.job.parsing;
 
 import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.message.Message;
 import io.landfall.format.text.SignFinder;
 
 /**
@@ -151,7 +152,7 @@ final class CsvParser {
 
     private void endRow(SliceBatch batch, int start, int end, int fields, boolean malformed) {
         if (malformed) {
-            batch.endMalformed(start, end - start, fields, SliceBatch.QUOTING, "", line);
+            batch.endMalformed(start, end - start, fields, SliceBatch.QUOTING, Message.NONE, line);
         } else {
             batch.endRow(start, end - start, fields, line);
         }

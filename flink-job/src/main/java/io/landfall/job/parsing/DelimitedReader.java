@@ -1,6 +1,6 @@
 package io.landfall.job.parsing;
 
-import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.text.EightBytes;
 import java.io.IOException;
@@ -73,7 +73,8 @@ final class DelimitedReader implements BatchReader {
             if (unread == 0) {
                 throw new UnreadableFileException(
                         UnreadableFileException.ALTERED,
-                        "a record of range " + context.range().index() + " doesn't end where landing saw its end");
+                        Message.of("file.range-altered")
+                                .with("range", context.range().index()));
             }
             pool.giveBack(batch);
             fill();
@@ -97,7 +98,10 @@ final class DelimitedReader implements BatchReader {
         if (in.readNBytes(block.bytes(), left, wanted) < wanted) {
             throw new UnreadableFileException(
                     UnreadableFileException.ALTERED,
-                    context.file().raw().map(RawCopy::path).orElse("its copy") + " is shorter than its manifest says");
+                    context.file()
+                            .raw()
+                            .map(copy -> Message.of("file.copy-short").with("path", copy.path()))
+                            .orElse(Message.of("file.raw-short")));
         }
         unread -= wanted;
         offset = 0;

@@ -1,5 +1,6 @@
 package io.landfall.job.parsing;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.record.RecordSink;
 import io.landfall.format.text.EightBytes;
 import java.util.Arrays;
@@ -47,7 +48,7 @@ final class RecordBatch implements RecordSink {
     }
 
     @Override
-    public void malformed(long recordLine, String rule, String reason, byte[] raw, int offset, int length) {
+    public void malformed(long recordLine, String rule, Message reason, byte[] raw, int offset, int length) {
         batch.endMalformed(append(raw, offset, length), length, fields, rule, reason, lineBefore + recordLine);
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.job.parsing;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.text.EightBytes;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -37,7 +38,7 @@ public final class SliceBatch {
     private boolean ascii;
 
     /** What is wrong with a record. */
-    private record Malformed(String rule, String reason) {}
+    private record Malformed(String rule, Message reason) {}
 
     SliceBatch(RangeContext context, byte[] data, int columns, int capacity, long firstRow) {
         this.context = context;
@@ -93,7 +94,7 @@ public final class SliceBatch {
     }
 
     /** Ends a row that breaks the format itself. */
-    void endMalformed(int recordStart, int recordLength, int fields, String rule, String reason, long line) {
+    void endMalformed(int recordStart, int recordLength, int fields, String rule, Message reason, long line) {
         malformed.put(rows, new Malformed(rule, reason));
         endRow(recordStart, recordLength, fields, line);
     }
@@ -267,7 +268,7 @@ public final class SliceBatch {
     }
 
     /** What is wrong with a malformed record, for people; empty of delimited text. */
-    public String malformedReason(int row) {
+    public Message malformedReason(int row) {
         return Objects.requireNonNull(malformed.get(row)).reason();
     }
 

@@ -3,6 +3,7 @@ package io.landfall.job.sealing;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.message.Message;
 import io.landfall.job.landing.LandedFile;
 import io.landfall.job.landing.RecordRange;
 import io.landfall.job.storage.Footers;
@@ -21,10 +22,11 @@ final class Balance {
      *
      * @return what doesn't balance, or empty
      */
-    static Optional<String> problem(LandedFile file, List<RangeResult> results, Footers footers) throws IOException {
+    static Optional<Message> problem(LandedFile file, List<RangeResult> results, Footers footers) throws IOException {
         if (results.size() != file.ranges().size()) {
-            return Optional.of("there are " + results.size() + " results of "
-                    + file.ranges().size() + " ranges");
+            return Optional.of(Message.of("balance.results")
+                    .with("results", results.size())
+                    .with("ranges", file.ranges().size()));
         }
         int next = 0;
         for (int entry = 0; entry < file.entries().size(); entry++) {
@@ -33,37 +35,50 @@ final class Balance {
                 RangeResult result = results.get(next);
                 RecordRange range = file.ranges().get(next);
                 if (result.range() != next || result.start() != covered || result.end() != range.end()) {
-                    return Optional.of("range " + result.range() + " covers " + result.start() + " to " + result.end()
-                            + ", not " + covered + " to " + range.end());
+                    return Optional.of(Message.of("balance.range-bounds")
+                            .with("range", result.range())
+                            .with("start", result.start())
+                            .with("end", result.end())
+                            .with("expectedStart", covered)
+                            .with("expectedEnd", range.end()));
                 }
                 covered = result.end();
-                Optional<String> problem = rowProblem(range, result);
+                Optional<Message> problem = rowProblem(range, result);
                 if (problem.isPresent()) {
                     return problem;
                 }
             }
             long end = file.entries().get(entry).end();
             if (covered != end) {
-                return Optional.of("the ranges of entry " + entry + " end at " + covered + " of " + end);
+                return Optional.of(Message.of("balance.entry-end")
+                        .with("entry", entry)
+                        .with("covered", covered)
+                        .with("end", end));
             }
         }
         return next == results.size()
                 ? partProblem(file, results, footers)
-                : Optional.of("range " + next + " belongs to no entry of the file");
+                : Optional.of(Message.of("balance.extra-range").with("range", next));
     }
 
-    private static Optional<String> rowProblem(RecordRange range, RangeResult result) {
+    private static Optional<Message> rowProblem(RecordRange range, RangeResult result) {
         RowCounts rows = result.rows();
         if (rows.read() != range.rows()) {
-            return Optional.of("range " + range.index() + " has " + range.rows() + " records by landing, " + rows.read()
-                    + " by parsing");
+            return Optional.of(Message.of("balance.records")
+                    .with("range", range.index())
+                    .with("landed", range.rows())
+                    .with("parsed", rows.read()));
         }
         long bad = rows(result, true);
         long good = rows(result, false);
         return rows.balance() && good == rows.stored() && bad == rows.quarantined()
                 ? Optional.empty()
-                : Optional.of("range " + range.index() + " read " + rows.read() + " rows; its parts have " + good
-                        + " stored and " + bad + " quarantined, " + rows.skipped() + " were skipped");
+                : Optional.of(Message.of("balance.rows")
+                        .with("range", range.index())
+                        .with("read", rows.read())
+                        .with("stored", good)
+                        .with("rejected", bad)
+                        .with("skipped", rows.skipped()));
     }
 
     private static long rows(RangeResult result, boolean quarantined) {
@@ -74,7 +89,7 @@ final class Balance {
                 .sum();
     }
 
-    private static Optional<String> partProblem(LandedFile file, List<RangeResult> results, Footers footers)
+    private static Optional<Message> partProblem(LandedFile file, List<RangeResult> results, Footers footers)
             throws IOException {
         Map<Part, Long> rows = new LinkedHashMap<>();
         for (RangeResult result : results) {
@@ -85,8 +100,10 @@ final class Balance {
         for (Map.Entry<Part, Long> part : rows.entrySet()) {
             long inFooter = footers.rows(part.getKey(), file.file());
             if (inFooter != part.getValue()) {
-                return Optional.of(part.getKey().path() + " has " + inFooter + " of its rows by the footer, "
-                        + part.getValue() + " were written");
+                return Optional.of(Message.of("balance.footer")
+                        .with("path", part.getKey().path())
+                        .with("footer", inFooter)
+                        .with("written", part.getValue()));
             }
         }
         return Optional.empty();

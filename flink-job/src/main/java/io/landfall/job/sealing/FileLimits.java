@@ -6,16 +6,15 @@ import io.landfall.contract.dataset.FileRules.RejectLimit;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Whether a file as a whole is within the limits that its contract sets. */
 final class FileLimits {
     private static final String STAGE = "validation";
-    private static final String AFTERMATH = "; nothing of it counts, all of it is kept in quarantine";
 
     private FileLimits() {}
 
@@ -30,29 +29,35 @@ final class FileLimits {
             return Optional.empty();
         }
         if (rows.read() == 0 && rules.empty() == EmptyFile.FAIL) {
-            return failure(
-                    "no-rows", "it has no rows, and the contract wants some; put a file with rows into the inbox");
+            return failure("no-rows", Message.of("file.no-rows"));
         }
         if (rows.read() < rules.minRows()) {
             return failure(
                     "too-few-rows",
-                    "it has " + rows.read() + " rows, the contract wants at least " + rules.minRows()
-                            + "; it may have been cut off" + AFTERMATH);
+                    Message.of("file.few-rows").with("rows", rows.read()).with("min", rules.minRows()));
         }
         if (rows.read() > rules.maxRows()) {
             return failure(
                     "too-many-rows",
-                    "it has " + rows.read() + " rows, the contract permits at most " + rules.maxRows() + AFTERMATH);
+                    Message.of("file.many-rows").with("rows", rows.read()).with("max", rules.maxRows()));
         }
         Optional<RejectLimit> limit = rules.rejected();
         if (limit.isPresent() && !limit.get().holds(rows.quarantined(), rows.read())) {
-            String first = firstRejects.stream()
-                    .map(row -> "line " + row.line() + ": " + row.reason())
-                    .collect(Collectors.joining("; ", firstRejects.isEmpty() ? "" : ". The first: ", ""));
+            List<Message> lines = firstRejects.stream()
+                    .map(row ->
+                            Message.of("row.in-line").with("line", row.line()).with("reason", row.coded()))
+                    .toList();
+            Message first = lines.isEmpty()
+                    ? Message.NONE
+                    : Message.of("file.first-rejected").with("rows", lines);
             return failure(
                     "too-many-rejected",
-                    rows.quarantined() + " of " + rows.read() + " rows (" + percent(rows) + " %) are bad, the contract"
-                            + " permits " + text(limit.get()) + AFTERMATH + first);
+                    Message.of("file.many-rejected")
+                            .with("rejected", rows.quarantined())
+                            .with("rows", rows.read())
+                            .with("percent", percent(rows))
+                            .with("limit", text(limit.get()))
+                            .with("first", first));
         }
         return Optional.empty();
     }
@@ -65,13 +70,14 @@ final class FileLimits {
                 .toPlainString();
     }
 
-    private static String text(RejectLimit limit) {
-        return (limit.inclusive() ? "at most " : "less than ")
-                + limit.limit().toPlainString()
-                + (limit.percent() ? " %" : "");
+    private static Message text(RejectLimit limit) {
+        String number = limit.limit().toPlainString() + (limit.percent() ? " %" : "");
+        return limit.inclusive()
+                ? Message.of("file.at-most").with("limit", number)
+                : Message.of("file.less-than").with("limit", number);
     }
 
-    private static Optional<Failure> failure(String reason, String message) {
+    private static Optional<Failure> failure(String reason, Message message) {
         return Optional.of(new Failure(STAGE, reason, message));
     }
 }

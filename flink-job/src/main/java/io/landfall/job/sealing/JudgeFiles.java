@@ -6,6 +6,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
+import io.landfall.contract.message.Message;
 import io.landfall.job.event.OversizedNote;
 import io.landfall.job.landing.FileHistory;
 import io.landfall.job.landing.Hdfs;
@@ -68,13 +69,13 @@ final class JudgeFiles {
             LedgerEntry.Builder entry, LandedFile file, FileResult result, DatasetContract contract, Footers footers)
             throws IOException {
         entry.ranges(result.ranges());
-        List<String> notes = new ArrayList<>(file.notes());
+        List<Message> notes = new ArrayList<>(file.codedNotes());
         notes.addAll(result.warnings());
         contract.arrival()
                 .largestFile()
                 .filter(most -> file.bytes() > most)
                 .ifPresent(most -> notes.add(0, OversizedNote.of(file.bytes(), most)));
-        entry.notes(notes);
+        entry.codedNotes(notes);
         Optional<Failure> failure = Balance.problem(file, result.ranges(), footers)
                 .map(JudgeFiles::unbalanced)
                 .or(result::failure);
@@ -102,9 +103,9 @@ final class JudgeFiles {
         return true;
     }
 
-    private static Failure unbalanced(String problem) {
+    private static Failure unbalanced(Message problem) {
         return new Failure(
-                "sealing", "unbalanced", "its rows don't balance: " + problem + "; nothing of it counts. Report this.");
+                "sealing", "unbalanced", Message.of("file.unbalanced").with("problem", problem));
     }
 
     private static String name(PreprocessStep step) {

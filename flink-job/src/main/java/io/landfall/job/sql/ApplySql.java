@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.Message;
 import io.landfall.job.landing.Hdfs;
 import io.landfall.job.landing.RecordRange;
 import io.landfall.job.landing.SqlInputs.OtherFile;
@@ -89,14 +90,15 @@ public final class ApplySql implements AutoCloseable {
         Map<String, Others> tables = new HashMap<>();
         for (String dataset : sql.datasets()) {
             if (!rest.containsKey(dataset)) {
-                return SqlAnswer.of(Mistake.general(
-                        "it reads " + dataset + ", of which there is no contract, or which reads this dataset itself"));
+                return SqlAnswer.of(
+                        Mistake.general(Message.of("sql.reads-unknown").with("dataset", dataset)));
             }
             Path its = Files.createDirectory(folder.resolve(dataset));
             SqlAnswer answer = withoutRows(its, Objects.requireNonNull(rest.get(dataset)), rest, false);
             if (!answer.mistakes().isEmpty()) {
-                return SqlAnswer.of(Mistake.general("it reads " + dataset + ", which has a mistake: "
-                        + answer.mistakes().get(0)));
+                return SqlAnswer.of(Mistake.general(Message.of("sql.reads-faulty")
+                        .with("dataset", dataset)
+                        .with("mistake", answer.mistakes().get(0).withPlace())));
             }
             Files.move(its.resolve(SqlProcess.result(0)), in.resolve(dataset + ".parquet"));
             tables.put(dataset, new Others(List.of(dataset + ".parquet"), List.of(), Optional.empty()));
@@ -123,8 +125,7 @@ public final class ApplySql implements AutoCloseable {
         for (String dataset : file.sql().datasets()) {
             if (file.inputs().others().stream()
                     .noneMatch(other -> other.dataset().equals(dataset))) {
-                String why = "the SQL of its contract reads " + dataset
-                        + ", which had no rows when the file came; process it again when there are some";
+                Message why = Message.of("sql.reads-empty").with("dataset", dataset);
                 return file.result().failed(new Failure(STAGE, "no-rows-to-read", why));
             }
         }
@@ -152,7 +153,7 @@ public final class ApplySql implements AutoCloseable {
         } catch (RuntimeException e) {
             // SQL may give what no one thought of; that is its file's failure, and not the job's
             LOG.error("the SQL for {} gives what can't be stored", file.ref().name(), e);
-            String why = "the SQL of its contract gives what can't be stored: " + e;
+            Message why = Message.of("sql.unstorable").with("error", e);
             return file.result().failed(new Failure(STAGE, "sql", why));
         } finally {
             SqlProcess.delete(folder);
@@ -164,11 +165,13 @@ public final class ApplySql implements AutoCloseable {
             Mistake mistake = answer.mistakes().get(0);
             String file =
                     dataset + (mistake.path().equals(Mistake.FILE) ? ContractReader.SQL_SUFFIX : ContractReader.SUFFIX);
-            return Optional.of(new Failure(STAGE, "sql", file + " can't go over it: " + mistake));
+            return Optional.of(new Failure(
+                    STAGE, "sql", Message.of("sql.failed").with("file", file).with("mistake", mistake.withPlace())));
         }
         if (!answer.problems().isEmpty()) {
-            String why = String.join("; ", answer.problems());
-            return Optional.of(new Failure(STAGE, "check", "the checks of its contract refuse it: " + why));
+            Message why = Message.all(answer.problems());
+            return Optional.of(
+                    new Failure(STAGE, "check", Message.of("sql.refused").with("problems", why)));
         }
         return Optional.empty();
     }

@@ -178,7 +178,7 @@ final class ComputedRows {
                 range.rejected++;
                 range.rejectsByRule.merge(reject.key(), 1L, Long::sum);
                 if (first.size() < 2 * FIRST) {
-                    first.add(new RejectedLine(reject.line(), reject.reason()));
+                    first.add(new RejectedLine(reject.line(), reject.coded()));
                 }
                 seen.accept(reject);
                 taker.take(reject);

@@ -1,6 +1,7 @@
 package io.landfall.job.sql;
 
 import io.landfall.contract.json.Json;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.job.sql.SqlAnswer.Rejected;
 import io.landfall.job.validation.RejectedRow.Fault;
@@ -45,7 +46,10 @@ final class NextRejects {
             String rule = written.isEmpty() ? ApplySql.STAGE : written;
             String message = UntrustedText.message(each.message());
             faults.add(new Fault(
-                    UntrustedText.line(each.column(), LONGEST_RULE), rule, "", message.isEmpty() ? rule : message));
+                    UntrustedText.line(each.column(), LONGEST_RULE),
+                    rule,
+                    "",
+                    Message.text(message.isEmpty() ? rule : message)));
             read();
         }
         return faults;

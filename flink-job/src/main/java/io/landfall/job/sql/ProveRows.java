@@ -1,5 +1,6 @@
 package io.landfall.job.sql;
 
+import io.landfall.contract.message.Message;
 import io.landfall.job.sql.SqlAnswer.Mistake;
 import io.landfall.job.sql.SqlAnswer.Stored;
 import io.landfall.job.sql.SqlViews.Written;
@@ -78,7 +79,7 @@ final class ProveRows {
             while (files.next()) {
                 String longest = "SELECT max(strlen(COLUMNS(*)::VARCHAR)) FROM '" + files.getString(1) + "'";
                 if (number(engine, longest) > LONGEST_TEXT) {
-                    throw new SqlMistakeException(Mistake.general("it makes a text of more than 16 MB"));
+                    throw new SqlMistakeException(Mistake.general(Message.of("sql.long-text")));
                 }
             }
         }
@@ -98,13 +99,13 @@ final class ProveRows {
 
     /** A row that comes from nowhere. */
     static SqlMistakeException unknown(long row) {
-        return new SqlMistakeException(Mistake.general("it gives row " + row
-                + ", which the file does not have; the views result and rejected must keep _row as it is"));
+        return new SqlMistakeException(
+                Mistake.general(Message.of("sql.unknown-row").with("row", row)));
     }
 
     private static SqlMistakeException twice(long row) {
         return new SqlMistakeException(
-                Mistake.general("it gives row " + row + " twice; does a join match more than once?"));
+                Mistake.general(Message.of("sql.row-twice").with("row", row)));
     }
 
     private BitSet numbers(String from) throws SQLException, SqlMistakeException {

@@ -1,6 +1,6 @@
 package io.landfall.job.sql;
 
-import io.landfall.contract.text.UntrustedText;
+import io.landfall.contract.message.Message;
 import java.util.List;
 
 /**
@@ -11,7 +11,7 @@ import java.util.List;
  * @param warnings what the view {@code warnings} says, in a line for each rule
  * @param stored the results
  */
-public record SqlAnswer(List<Mistake> mistakes, List<String> problems, List<String> warnings, List<Stored> stored) {
+public record SqlAnswer(List<Mistake> mistakes, List<Message> problems, List<Message> warnings, List<Stored> stored) {
     static SqlAnswer of(Mistake mistake) {
         return new SqlAnswer(List.of(mistake), List.of(), List.of(), List.of());
     }
@@ -33,26 +33,33 @@ public record SqlAnswer(List<Mistake> mistakes, List<String> problems, List<Stri
      * @param column from 1
      * @param message what is wrong
      */
-    public record Mistake(String path, int line, int column, String message) {
+    public record Mistake(String path, int line, int column, Message message) {
         /** Path of mistakes in the file beside the contract. */
         public static final String FILE = "sql";
 
         /** Shortens the message, which may quote anything. */
         public Mistake {
-            message = UntrustedText.message(message);
+            message = message.shortened();
         }
 
         /** A mistake of which no place is known. */
-        static Mistake general(String message) {
+        static Mistake general(Message message) {
             return new Mistake(FILE, 0, 0, message);
+        }
+
+        Message withPlace() {
+            if (!path.equals(FILE)) {
+                return Message.of("common.about").with("subject", path).with("message", message);
+            }
+            Message place = Message.of("common.place").with("line", line).with("column", column);
+            return line == 0
+                    ? message
+                    : Message.of("common.about").with("subject", place).with("message", message);
         }
 
         @Override
         public String toString() {
-            if (!path.equals(FILE)) {
-                return path + ": " + message;
-            }
-            return line == 0 ? message : "line " + line + ", column " + column + ": " + message;
+            return withPlace().english();
         }
     }
 

@@ -30,7 +30,7 @@ public final class SqlCheck {
                             mistake.line(),
                             mistake.column(),
                             mistake.path(),
-                            mistake.message()));
+                            mistake.message().english()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException(e.toString());

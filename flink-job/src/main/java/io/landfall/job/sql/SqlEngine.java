@@ -5,8 +5,9 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.landfall.contract.dataset.ContractSql.Place;
-import io.landfall.contract.dataset.NearestName;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.job.sql.SqlAnswer.Mistake;
 import io.landfall.job.sql.SqlScript.Statement;
@@ -114,7 +115,7 @@ final class SqlEngine implements AutoCloseable {
             if (statement.isView()) {
                 String name = statement.name().replace("\"", "").toLowerCase(Locale.ROOT);
                 views.add(name);
-                places.put(name, script.mistake(statement.start(), name));
+                places.put(name, script.mistake(statement.start(), Message.text(name)));
             }
         }
         return views;
@@ -122,7 +123,7 @@ final class SqlEngine implements AutoCloseable {
 
     /** Says where in a query a mistake is. */
     private interface Locator {
-        Mistake at(int bytes, String message);
+        Mistake at(int bytes, Message message);
     }
 
     /** Refuses a query of the contract itself that is none. */
@@ -138,10 +139,11 @@ final class SqlEngine implements AutoCloseable {
         JsonNode tree = tree(query);
         if (tree.path("error").asBoolean()) {
             throw new SqlMistakeException(locator.at(
-                    tree.path("position").asInt(), tree.path("error_message").asText()));
+                    tree.path("position").asInt(),
+                    Message.text(tree.path("error_message").asText())));
         }
         if (tree.path("statements").size() != 1) {
-            throw new SqlMistakeException(locator.at(0, "one query belongs here"));
+            throw new SqlMistakeException(locator.at(0, Message.of("sql.one-query")));
         }
         tree.findValuesAsText("table_name").forEach(table -> used.add(table.toLowerCase(Locale.ROOT)));
         for (JsonNode call : tree.findParents("function_name")) {
@@ -159,7 +161,7 @@ final class SqlEngine implements AutoCloseable {
         if (refused.contains(name.toLowerCase(Locale.ROOT))) {
             throw new SqlMistakeException(locator.at(
                     term.path("query_location").asInt(),
-                    name + " gives something else each time, and a file that is processed again must give the same"));
+                    Message.of("sql.not-repeatable").with("name", name)));
         }
     }
 
@@ -199,7 +201,9 @@ final class SqlEngine implements AutoCloseable {
         for (Map.Entry<String, Mistake> view : places.entrySet()) {
             if (!used.contains(view.getKey()) && !meant.contains(view.getKey())) {
                 Mistake place = view.getValue();
-                String why = "nothing uses the view " + view.getKey() + NearestName.hint(view.getKey(), meant);
+                Message why = Message.of("sql.unused-view")
+                        .with("view", view.getKey())
+                        .with("hint", Phrases.didYouMean(view.getKey(), meant));
                 throw new SqlMistakeException(new Mistake(place.path(), place.line(), place.column(), why));
             }
         }
@@ -292,16 +296,15 @@ final class SqlEngine implements AutoCloseable {
     }
 
     /** What the engine says, without its JSON. */
-    static String message(SQLException e) {
+    static Message message(SQLException e) {
         JsonNode error = json(String.valueOf(e.getMessage()));
         String message = error.path("exception_message")
                 .asText(String.valueOf(e.getMessage()))
                 .replaceAll("\\s*\\n\\s*", "; ");
         Matcher missing = MISSING.matcher(message);
         return missing.lookingAt()
-                ? "there is no view or table " + missing.group(1) + " before it; the file <contract>."
-                        + missing.group(1) + ".csv would be one, and landfall.reads names other datasets"
-                : message;
+                ? Message.of("sql.unknown-table").with("name", missing.group(1))
+                : Message.text(message);
     }
 
     private static JsonNode json(String text) {

@@ -1,6 +1,7 @@
 package io.landfall.job.sql;
 
 import io.landfall.contract.json.Json;
+import io.landfall.contract.message.Message;
 import io.landfall.job.sql.SqlAnswer.Mistake;
 import java.io.File;
 import java.io.IOException;
@@ -96,15 +97,20 @@ final class SqlProcess implements AutoCloseable {
      */
     SqlAnswer run(Path folder, SqlRequest request) throws IOException, InterruptedException {
         Files.write(folder.resolve(REQUEST), Json.bytes(request));
-        String end = "";
+        Message end = Message.NONE;
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             end = end(folder);
             if (Files.exists(folder.resolve(ANSWER))) {
                 return Json.read(Files.readAllBytes(folder.resolve(ANSWER)), SqlAnswer.class);
             }
-            LOG.warn("the SQL for {} {} in attempt {} of {}", request.file().name(), end, attempt, ATTEMPTS);
+            LOG.warn(
+                    "the SQL for {} failed in attempt {} of {}: {}",
+                    request.file().name(),
+                    attempt,
+                    ATTEMPTS,
+                    end);
         }
-        return SqlAnswer.of(Mistake.general("it " + end));
+        return SqlAnswer.of(Mistake.general(end));
     }
 
     /** Starts the process of the next request, which then need not wait for it. Ends by itself if there is none for long. */
@@ -126,7 +132,7 @@ final class SqlProcess implements AutoCloseable {
     }
 
     /** Lets a process carry out the request; returns how it ended. */
-    private String end(Path folder) throws IOException, InterruptedException {
+    private Message end(Path folder) throws IOException, InterruptedException {
         try (Started started = take()) {
             Process process = started.process();
             try (OutputStream line =
@@ -134,7 +140,7 @@ final class SqlProcess implements AutoCloseable {
                 line.write((folder + "\n").getBytes(StandardCharsets.UTF_8));
                 line.flush();
                 if (!process.waitFor(time.toMillis(), TimeUnit.MILLISECONDS)) {
-                    return "took longer than " + time.toSeconds() + " s";
+                    return Message.of("sql.timeout").with("seconds", time.toSeconds());
                 }
             } catch (IOException e) {
                 process.waitFor(); // it was gone before it heard of the request
@@ -143,7 +149,9 @@ final class SqlProcess implements AutoCloseable {
                     .lines()
                     .limit(3)
                     .toList();
-            return "ended with code " + process.exitValue() + " " + said;
+            return Message.of("sql.crashed")
+                    .with("exitCode", process.exitValue())
+                    .with("log", said);
         }
     }
 

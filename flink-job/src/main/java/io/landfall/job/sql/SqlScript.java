@@ -1,5 +1,6 @@
 package io.landfall.job.sql;
 
+import io.landfall.contract.message.Message;
 import io.landfall.job.sql.SqlAnswer.Mistake;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -96,9 +97,7 @@ final class SqlScript {
         }
         Matcher create = CREATE.matcher(text).region(start, to);
         if (!create.lookingAt()) {
-            throw new SqlMistakeException(mistake(
-                    start,
-                    "only CREATE VIEW … AS SELECT … and CREATE MACRO … AS … can stand here, each ending with ;"));
+            throw new SqlMistakeException(mistake(start, Message.of("sql.statement")));
         }
         boolean isView = create.group(1).toUpperCase(Locale.ROOT).equals("VIEW");
         statements.add(new Statement(
@@ -111,7 +110,7 @@ final class SqlScript {
     }
 
     /** A mistake at a place in the text. */
-    Mistake mistake(int place, String message) {
+    Mistake mistake(int place, Message message) {
         String before = text.substring(0, Math.min(place, text.length()));
         int line = (int) before.chars().filter(character -> character == '\n').count() + 1;
         return new Mistake(Mistake.FILE, line, before.length() - before.lastIndexOf('\n'), message);

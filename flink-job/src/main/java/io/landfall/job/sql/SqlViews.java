@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ContractSql.Check;
 import io.landfall.contract.dataset.ContractSql.Computed;
 import io.landfall.contract.dataset.ContractSql.Place;
 import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.job.sql.SqlAnswer.Mistake;
 import io.landfall.job.sql.SqlAnswer.Stored;
@@ -111,7 +112,7 @@ final class SqlViews implements AutoCloseable {
 
     private void make() throws SQLException, IOException, SqlMistakeException {
         parameters();
-        engine.create(resource("macros.sql"));
+        engine.execute(resource("macros.sql"));
         for (Map.Entry<String, String> list : request.sql().lists().entrySet()) {
             list(list.getKey(), list.getValue());
         }
@@ -143,7 +144,8 @@ final class SqlViews implements AutoCloseable {
         try {
             engine.execute("CREATE TABLE \"" + name + "\" AS SELECT * FROM read_csv('" + file + "', header=true)");
         } catch (SQLException e) {
-            throw new SqlMistakeException(Mistake.general("the table " + name + ": " + SqlEngine.message(e)));
+            throw new SqlMistakeException(Mistake.general(
+                    Message.of("sql.in-table").with("table", name).with("error", SqlEngine.message(e))));
         }
     }
 
@@ -237,7 +239,7 @@ final class SqlViews implements AutoCloseable {
         if (views.contains(CHECKS)) {
             for (Map.Entry<String, String> column : engine.columns(CHECKS).entrySet()) {
                 if (!column.getValue().equals("BOOLEAN")) {
-                    throw mistake("the column " + column.getKey() + " of the view checks must be true or false");
+                    throw mistake(Message.of("sql.check-type").with("column", column.getKey()));
                 }
             }
         }
@@ -251,12 +253,12 @@ final class SqlViews implements AutoCloseable {
         Map<String, String> columns = engine.columns(view);
         for (String name : names) {
             if (!columns.containsKey(name)) {
-                throw mistake("the view " + view + " must have the column " + name);
+                throw mistake(Message.of("sql.lacks-column").with("view", view).with("column", name));
             }
         }
     }
 
-    private static SqlMistakeException mistake(String message) {
+    private static SqlMistakeException mistake(Message message) {
         return new SqlMistakeException(Mistake.general(message));
     }
 
@@ -274,13 +276,14 @@ final class SqlViews implements AutoCloseable {
     private String select(String view, String more) throws SQLException, SqlMistakeException {
         Map<String, String> all = engine.columns(view);
         if (all.size() > MOST_COLUMNS) {
-            throw mistake("the view " + view + " has more than " + MOST_COLUMNS + " columns");
+            throw mistake(Message.of("sql.many-columns").with("view", view).with("max", MOST_COLUMNS));
         }
         StringBuilder columns = new StringBuilder();
         for (Map.Entry<String, String> column : all.entrySet()) {
             if (column.getKey().startsWith("_") && !column.getKey().equals(ROW)) {
-                throw mistake("the column " + column.getKey() + " of the view " + view
-                        + " needs another name: those with _ at the beginning are Landfall's own");
+                throw mistake(Message.of("sql.reserved-name")
+                        .with("column", column.getKey())
+                        .with("view", view));
             }
             String name = quoted(column.getKey());
             if (!column.getKey().equals(ROW)) {
@@ -297,7 +300,7 @@ final class SqlViews implements AutoCloseable {
 
     private String table(String name) throws SQLException, SqlMistakeException {
         if (!views.contains(name)) {
-            throw mistake("the contract declares the table " + name + ", and the SQL has no view of this name");
+            throw mistake(Message.of("sql.lacks-view").with("table", name));
         }
         return select(name, "");
     }
@@ -324,8 +327,8 @@ final class SqlViews implements AutoCloseable {
                 if (type.matches("DECIMAL\\((\\d|1[0-8]),\\d+\\)")) {
                     yield type;
                 }
-                throw mistake("the column " + column + " has the type " + type
-                        + ", which can't be stored; CAST it to DOUBLE, VARCHAR or another simple one");
+                throw mistake(
+                        Message.of("sql.column-type").with("column", column).with("type", type));
             }
         };
     }
@@ -492,16 +495,16 @@ final class SqlViews implements AutoCloseable {
      *
      * @param results the stored rows; whole files, if the contract has checks
      */
-    List<String> problems(List<Stored> results) throws SQLException, SqlMistakeException {
-        List<String> problems = new ArrayList<>();
+    List<Message> problems(List<Stored> results) throws SQLException, SqlMistakeException {
+        List<Message> problems = new ArrayList<>();
         if (views.contains(CHECKS)) {
             try (PreparedStatement select = engine.prepare("SELECT * FROM checks");
                     ResultSet checks = select.executeQuery()) {
                 while (checks.next()) {
                     for (int i = 1; i <= checks.getMetaData().getColumnCount(); i++) {
                         if (checks.getBoolean(i) && problems.size() < MOST_WARNINGS) {
-                            problems.add(
-                                    UntrustedText.message(checks.getMetaData().getColumnName(i)));
+                            problems.add(Message.text(
+                                    UntrustedText.message(checks.getMetaData().getColumnName(i))));
                         }
                     }
                 }
@@ -515,8 +518,8 @@ final class SqlViews implements AutoCloseable {
     }
 
     /** The checks of the contract's {@code quality} that the stored rows don't hold to. */
-    private List<String> demands(String stored) throws SQLException, SqlMistakeException {
-        List<String> problems = new ArrayList<>();
+    private List<Message> demands(String stored) throws SQLException, SqlMistakeException {
+        List<Message> problems = new ArrayList<>();
         for (Check check : request.sql().checks()) {
             engine.parse(check.query(), check.place());
             String tables = "WITH object AS (" + stored + "), \""
@@ -528,7 +531,10 @@ final class SqlViews implements AutoCloseable {
                         ResultSet row = select.executeQuery()) {
                     row.next();
                     if (!row.getBoolean(2)) {
-                        problems.add(check.name() + ": " + SqlEngine.text(row, 1) + " is not " + check.demand());
+                        problems.add(Message.of("sql.check-fails")
+                                .with("check", check.name())
+                                .with("found", SqlEngine.text(row, 1))
+                                .with("demand", check.demand()));
                     }
                 }
             });
@@ -537,16 +543,19 @@ final class SqlViews implements AutoCloseable {
     }
 
     /** What the view {@code warnings} says, in a line for each rule. */
-    List<String> warnings() throws SQLException {
-        List<String> warnings = new ArrayList<>();
+    List<Message> warnings() throws SQLException {
+        List<Message> warnings = new ArrayList<>();
         if (views.contains(WARNINGS)) {
             try (PreparedStatement select = engine.prepare("SELECT rule, count(*), min(_row),"
                             + " arg_min(message, _row) FROM warnings GROUP BY rule ORDER BY 2 DESC, 1 LIMIT "
                             + MOST_WARNINGS);
                     ResultSet rules = select.executeQuery()) {
                 while (rules.next()) {
-                    warnings.add(SqlEngine.text(rules, 1) + ": " + rules.getLong(2) + " rows, first row "
-                            + rules.getLong(3) + ": " + SqlEngine.text(rules, 4));
+                    warnings.add(Message.of("sql.warning")
+                            .with("rule", SqlEngine.text(rules, 1))
+                            .with("rows", rules.getLong(2))
+                            .with("row", rules.getLong(3))
+                            .with("text", SqlEngine.text(rules, 4)));
                 }
             }
         }

@@ -1,6 +1,7 @@
 package io.landfall.job.sql;
 
 import io.landfall.contract.json.Json;
+import io.landfall.contract.message.Message;
 import io.landfall.job.sql.SqlAnswer.Mistake;
 import io.landfall.job.sql.SqlAnswer.Rejected;
 import io.landfall.job.sql.SqlAnswer.Stored;
@@ -161,8 +162,8 @@ final class SqlWork {
             throw ProveRows.unknown(rows.getLong(1));
         }
         if (rules.add(SqlEngine.text(rows, 2)) && rules.size() > MOST_RULES) {
-            throw new SqlMistakeException(Mistake.general("the view rejected has more than " + MOST_RULES
-                    + " rules; what differs from row to row belongs into the message"));
+            throw new SqlMistakeException(
+                    Mistake.general(Message.of("sql.many-rules").with("max", MOST_RULES)));
         }
         rejected.set((int) rows.getLong(1));
         out.write(Json.bytes(new Rejected(

@@ -53,6 +53,9 @@ final class PartSchema {
             .required(BINARY)
             .as(stringType())
             .named("faults")
+            .required(BINARY)
+            .as(stringType())
+            .named("coded")
             .named("quarantine");
 
     private PartSchema() {}

@@ -1,5 +1,6 @@
 package io.landfall.job.storage;
 
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.job.validation.RejectedRow;
 import java.io.IOException;
@@ -39,6 +40,7 @@ final class QuarantinePart {
                 .withDictionaryEncoding("reason", false)
                 .withDictionaryEncoding("faults", false)
                 .withDictionaryEncoding("raw", false)
+                .withDictionaryEncoding("coded", false)
                 .build());
         this.writer = factory.create(out);
     }
@@ -135,6 +137,7 @@ final class QuarantinePart {
             text(7, row.reason());
             text(8, row.raw());
             text(9, row.keys());
+            binary(10, Binary.fromConstantByteArray(Json.bytes(row.coded())));
             consumer.endMessage();
         }
 

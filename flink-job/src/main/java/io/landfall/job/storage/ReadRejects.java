@@ -1,7 +1,9 @@
 package io.landfall.job.storage;
 
+import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.Message;
 import io.landfall.job.landing.Hdfs;
 import io.landfall.job.validation.RejectedRow;
 import io.landfall.job.validation.RejectedRow.Fault;
@@ -34,12 +36,16 @@ public final class ReadRejects {
         return rejected;
     }
 
+    /** Parts of 1.0 have no codes. */
+    private static Message reason(Group row) {
+        return row.getType().containsField("coded")
+                ? Json.read(row.getBinary("coded", 0).getBytes(), Message.class)
+                : Message.uncodedFaults(row.getString("reason", 0));
+    }
+
     private static RejectedRow row(Group row) {
-        Fault fault = new Fault(
-                row.getString("column", 0),
-                row.getString("rule", 0),
-                row.getString("value", 0),
-                row.getString("reason", 0));
+        Fault fault =
+                new Fault(row.getString("column", 0), row.getString("rule", 0), row.getString("value", 0), reason(row));
         return new RejectedRow(
                 row.getLong(PartSchema.ROW, 0), row.getLong("line", 0), List.of(fault), row.getString("raw", 0));
     }

@@ -6,6 +6,7 @@ import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RejectedLine;
+import io.landfall.contract.message.Message;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,7 @@ public record SplitDone(
             List<RangeResult> ranges,
             List<RejectedLine> firstRejects,
             Optional<Failure> failure,
-            List<String> warnings) {
+            List<Message> warnings) {
         /** Copies the lists. */
         public FileResult {
             ranges = List.copyOf(ranges);

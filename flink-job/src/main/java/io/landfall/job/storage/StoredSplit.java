@@ -186,7 +186,7 @@ final class StoredSplit {
         range.quarantined++;
         range.rejectsByRule.merge(row.key(), 1L, Long::sum);
         if (of.firstRejects.size() < FIRST) {
-            of.firstRejects.add(new RejectedLine(row.line(), row.reason()));
+            of.firstRejects.add(new RejectedLine(row.line(), row.coded()));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.landfall.job.validation;
 
+import io.landfall.contract.message.Message;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -27,7 +27,7 @@ public record RejectedRow(long row, long line, List<Fault> faults, String raw) {
      * @param value the invalid text; empty if it is missing
      * @param reason message for the file's sender, from {@link RejectionMessages}
      */
-    public record Fault(String column, String rule, String value, String reason) {
+    public record Fault(String column, String rule, String value, Message reason) {
 
         /** The rule's key in counts: {@code <column>:<rule>}. */
         public String key() {
@@ -62,17 +62,18 @@ public record RejectedRow(long row, long line, List<Fault> faults, String raw) {
 
     /** Keys of all faults. */
     public String keys() {
-        return joined(Fault::key, ", ");
+        return faults.size() == 1 ? key() : faults.stream().map(Fault::key).collect(Collectors.joining(", "));
     }
 
     /** What is wrong with the row, for its sender. */
-    public String reason() {
-        return joined(Fault::reason, "; ");
+    public Message coded() {
+        return faults.size() == 1
+                ? first().reason()
+                : Message.all(faults.stream().map(Fault::reason).toList());
     }
 
-    private String joined(Function<Fault, String> text, String separator) {
-        return faults.size() == 1
-                ? text.apply(first())
-                : faults.stream().map(text).collect(Collectors.joining(separator));
+    /** The same in English. */
+    public String reason() {
+        return coded().english();
     }
 }

@@ -3,6 +3,7 @@ package io.landfall.job.validation;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -13,38 +14,52 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The messages for rejected rows: what is wrong with a value, and what would be correct. */
 final class RejectionMessages {
+    private static final Pattern ALTERNATIVES = Pattern.compile(ColumnType.OR, Pattern.LITERAL);
+
     private final CsvDialect dialect;
 
     RejectionMessages(CsvDialect dialect) {
         this.dialect = dialect;
     }
 
-    String columns(int fields, int expected) {
-        return "the row has " + fields + " fields, the header has " + expected;
+    Message columns(int fields, int expected) {
+        return Message.of("row.columns").with("fields", fields).with("expected", expected);
     }
 
-    String quoting() {
-        return "there is text after a closing quote; double the quotes inside a quoted field";
+    Message quoting() {
+        return Message.of("row.quote");
     }
 
-    String of(Column column, String rule, String value) {
+    Message of(Column column, String rule, String value) {
         String shown = value.length() <= 80 ? value : value.substring(0, 80) + "…";
-        return "'" + column.source() + "': "
-                + switch (rule) {
-                    case "required" -> "the value is missing, and the contract requires one";
-                    case "type" -> "'" + shown + "' is not " + expected(column.type());
-                    case "minimum" -> shown + " is less than the minimum " + bound(column.type(), column.minimum());
-                    case "maximum" -> shown + " is more than the maximum " + bound(column.type(), column.maximum());
-                    case "pattern" ->
-                        "'" + shown + "' does not match the pattern "
-                                + column.pattern().orElse("");
-                    case "enum" -> "'" + shown + "' is not one of " + String.join(", ", column.allowed());
-                    case "encoding" -> "the bytes are not valid text in " + dialect.charset();
-                    default -> throw new IllegalArgumentException("unknown rule " + rule);
-                };
+        String name = column.source();
+        return switch (rule) {
+            case "required" -> Message.of("row.required").with("column", name);
+            case "type" -> wrongType(name, column.type(), shown);
+            case "minimum" ->
+                Message.of("row.minimum")
+                        .with("column", name)
+                        .with("value", shown)
+                        .with("minimum", bound(column.type(), column.minimum()));
+            case "maximum" ->
+                Message.of("row.maximum")
+                        .with("column", name)
+                        .with("value", shown)
+                        .with("maximum", bound(column.type(), column.maximum()));
+            case "pattern" ->
+                Message.of("row.pattern")
+                        .with("column", name)
+                        .with("value", shown)
+                        .with("pattern", column.pattern().orElse(""));
+            case "enum" ->
+                Message.of("row.enum").with("column", name).with("value", shown).with("allowed", column.allowed());
+            case "encoding" -> Message.of("row.encoding").with("column", name).with("charset", dialect.charset());
+            default -> throw new IllegalArgumentException("unknown rule " + rule);
+        };
     }
 
     private static String bound(ColumnType type, Optional<BigDecimal> bound) {
@@ -71,32 +86,55 @@ final class RejectionMessages {
                 .toString();
     }
 
-    private String expected(ColumnType type) {
+    private Message wrongType(String name, ColumnType type, String value) {
         if (type instanceof ColumnType.Int64) {
-            return "an integer";
+            return Message.of("row.integer").with("column", name).with("value", value);
         }
         if (type instanceof ColumnType.Float64) {
-            return "a number such as 12" + dialect.decimalSeparator() + "5";
+            return Message.of("row.number")
+                    .with("column", name)
+                    .with("value", value)
+                    .with("separator", dialect.decimalSeparator());
         }
         if (type instanceof ColumnType.Decimal decimal) {
-            return "a number with at most " + (decimal.precision() - decimal.scale()) + " digits before and "
-                    + decimal.scale() + " after the '" + dialect.decimalSeparator() + "'";
+            return Message.of("row.decimal")
+                    .with("column", name)
+                    .with("value", value)
+                    .with("digits", decimal.precision() - decimal.scale())
+                    .with("scale", decimal.scale())
+                    .with("separator", dialect.decimalSeparator());
         }
         if (type instanceof ColumnType.Bool bool) {
             List<String> words = new ArrayList<>(bool.yes());
             words.addAll(bool.no());
             words.addAll(List.of("true", "false", "1"));
-            return String.join(", ", words) + " or 0";
+            return Message.of("row.boolean")
+                    .with("column", name)
+                    .with("value", value)
+                    .with("words", words);
         }
         if (type instanceof ColumnType.Date day) {
-            return "a date in the format " + day.format().replace(ColumnType.OR, " or ");
+            return Message.of("row.date")
+                    .with("column", name)
+                    .with("value", value)
+                    .with("formats", formats(day.format()));
         }
         if (type instanceof ColumnType.Time clock) {
-            return "a time of day in the format " + clock.format().replace(ColumnType.OR, " or ");
+            return Message.of("row.time")
+                    .with("column", name)
+                    .with("value", value)
+                    .with("formats", formats(clock.format()));
         }
         if (type instanceof ColumnType.Timestamp timestamp) {
-            return "a time in the format " + timestamp.format().replace(ColumnType.OR, " or ");
+            return Message.of("row.timestamp")
+                    .with("column", name)
+                    .with("value", value)
+                    .with("formats", formats(timestamp.format()));
         }
-        return "text";
+        return Message.of("row.text").with("column", name).with("value", value);
+    }
+
+    private static List<String> formats(String format) {
+        return List.of(ALTERNATIVES.split(format, -1));
     }
 }

@@ -3,6 +3,7 @@ package io.landfall.job.validation;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
 import io.landfall.job.parsing.SliceBatch;
 import io.landfall.job.validation.RejectedRow.Fault;
 import io.landfall.job.validation.RowViolations.Violation;
@@ -155,7 +156,7 @@ public final class RowValidator {
                 shortened(texts.lenient(batch.data(), batch.recordStart(row), batch.recordLength(row)), MAX_RAW_CHARS);
         long number = batch.firstRow() + row;
         if (broken.isWholeRow()) {
-            String reason = switch (broken.rule()) {
+            Message reason = switch (broken.rule()) {
                 case COLUMNS ->
                     reasons.columns(batch.fieldCount(row), batch.context().fields());
                 case SliceBatch.QUOTING -> reasons.quoting();
@@ -180,7 +181,7 @@ public final class RowValidator {
         Column column = checks.get(index).column();
         byte[] bytes = fields.of(batch, index, row);
         String value = shortened(texts.lenient(bytes, 0, bytes.length), MAX_VALUE_CHARS);
-        String reason = rule.equals(UniqueKeys.RULE) ? keys.reason(row) : reasons.of(column, rule, value);
+        Message reason = rule.equals(UniqueKeys.RULE) ? keys.reason(row) : reasons.of(column, rule, value);
         return new Fault(column.name(), rule, value, reason);
     }
 

@@ -1,6 +1,7 @@
 package io.landfall.job.validation;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.message.Message;
 import io.landfall.format.text.EightBytes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +21,7 @@ final class UniqueKeys {
     private final List<Key> keys = new ArrayList<>();
 
     /** For rows of the batch that repeat a key what is wrong with them. */
-    private final Map<Integer, String> reasons = new HashMap<>();
+    private final Map<Integer, Message> reasons = new HashMap<>();
 
     /** Columns that form a key, by their places, and the keys of the file so far. */
     private record Key(List<Integer> columns, String names, HashTable seen) {}
@@ -53,7 +54,11 @@ final class UniqueKeys {
                                     hash(key, vectors, row, OTHER_FACTOR),
                                     firstRow + row);
                     if (earlier > 0) {
-                        reasons.put(row, key.names() + ": row " + earlier + " has the same, and it must be unique");
+                        reasons.put(
+                                row,
+                                Message.of("row.unique")
+                                        .with("columns", key.names())
+                                        .with("row", earlier));
                         broken.add(row, key.columns().get(0), RULE);
                     }
                 }
@@ -62,8 +67,8 @@ final class UniqueKeys {
     }
 
     /** What is wrong with a row that repeats a key. */
-    String reason(int row) {
-        return reasons.getOrDefault(row, "");
+    Message reason(int row) {
+        return reasons.getOrDefault(row, Message.NONE);
     }
 
     /** Missing values are never the same. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.CsvDialect.Trailer;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.message.Message;
 import io.landfall.format.container.ZipDirectory;
 import io.landfall.job.arrival.FolderRules.Shape;
 import io.landfall.samples.PackedBytes;
@@ -309,12 +310,14 @@ class ContentCompletenessTest {
 
     private static Optional<String> contradiction(byte[] bytes, String name, FileFormat format) throws IOException {
         return ContentCompleteness.missingPart(
-                new FakeInbox.Bytes(bytes), name, new Shape(format, "UTF-8", Optional.empty()));
+                        new FakeInbox.Bytes(bytes), name, new Shape(format, "UTF-8", Optional.empty()))
+                .map(Message::english);
     }
 
     private static Optional<String> trailer(byte[] bytes, String charset) throws IOException {
         Shape shape = new Shape(FileFormat.CSV, charset, Optional.of(new Trailer("ИТОГО", 2)));
-        return ContentCompleteness.missingPart(new FakeInbox.Bytes(bytes), "a.csv", shape);
+        return ContentCompleteness.missingPart(new FakeInbox.Bytes(bytes), "a.csv", shape)
+                .map(Message::english);
     }
 
     private static byte[] utf8(String text) {

@@ -2,6 +2,7 @@ package io.landfall.job.arrival;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.message.Message;
 import io.landfall.job.arrival.ArrivalNotice.CompanionFile;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.arrival.ArrivalNotice.SettledFiles;
@@ -75,7 +76,7 @@ class FormUnitsTest {
                     TIME,
                     Optional.empty(),
                     List.of(new CompanionFile("x", "x", 1, TIME))));
-            notices.add(new WaitingFile("a", "w" + i, 5, TIME, "it waits", TIME));
+            notices.add(new WaitingFile("a", "w" + i, 5, TIME, Message.text("it waits"), TIME));
         }
         assertThat(units.form(notices)).isEqualTo(notices);
     }

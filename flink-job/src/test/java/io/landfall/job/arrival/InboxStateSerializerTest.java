@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.event.EventData.MountState;
+import io.landfall.contract.message.Message;
 import io.landfall.job.arrival.ArrivalNotice.CompanionFile;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.arrival.ArrivalNotice.SettledFiles;
@@ -38,7 +39,7 @@ class InboxStateSerializerTest {
                 TIME,
                 Optional.of("md5:ab"),
                 List.of(new CompanionFile("plan", "p.pdf", 7, TIME)));
-        WaitingFile waiting = new WaitingFile("climate", "w.gz", 5, TIME, "it waits", TIME);
+        WaitingFile waiting = new WaitingFile("climate", "w.gz", 5, TIME, Message.text("it waits"), TIME);
         InboxState state = new InboxState(
                 KnownFilesSnapshot.of(new TreeMap<>(Map.of("climate", climate, "", elsewhere))),
                 List.of(new InboxSplit("inbox-8", settled), new InboxSplit("inbox-9", waiting)),

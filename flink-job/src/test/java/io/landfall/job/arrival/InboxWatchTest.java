@@ -229,7 +229,8 @@ class InboxWatchTest {
         inbox.dead = true;
         ScanReport report = watched.scan(20);
         assertThat(report.mount()).isEqualTo(MountState.DEAD);
-        assertThat(report.detail()).contains("/mnt/inbox", "Transport endpoint is not connected", "mount it again");
+        assertThat(report.detail().english())
+                .contains("/mnt/inbox", "Transport endpoint is not connected", "mount it again");
         assertThat(report.present()).isEqualTo(2);
         assertThat(report.errors()).isEqualTo(1);
         inbox.dead = false;
@@ -247,7 +248,7 @@ class InboxWatchTest {
         inbox.remove("climate/a.csv");
         ScanReport report = watched.scan(20);
         assertThat(report.mount()).isEqualTo(MountState.EMPTY);
-        assertThat(report.detail()).contains("/mnt/inbox/.landfall-inbox is missing");
+        assertThat(report.detail().english()).contains("/mnt/inbox/.landfall-inbox is missing");
         assertThat(watched.memory().size()).isEqualTo(1);
         inbox.sentinel = true;
         inbox.put("climate/a.csv", "hello", CHANGED);
@@ -272,7 +273,7 @@ class InboxWatchTest {
         inbox.put("climate/a.csv", "hello", CHANGED);
         ScanReport report = watched.scan(1);
         assertThat(report.mount()).isEqualTo(MountState.LIVE);
-        assertThat(report.detail()).contains("create the empty file /mnt/inbox/.landfall-inbox");
+        assertThat(report.detail().english()).contains("create the empty file /mnt/inbox/.landfall-inbox");
         assertThat(watched.settled(11)).hasSize(1);
     }
 
@@ -286,7 +287,7 @@ class InboxWatchTest {
         inbox.put("climate/c.csv", "hello", CHANGED);
         ScanReport report = watched.scan(20);
         assertThat(report.mount()).isEqualTo(MountState.LIVE);
-        assertThat(report.detail()).endsWith("can't list climate/2025: AccessDenied");
+        assertThat(report.detail().english()).endsWith("can't list climate/2025: AccessDenied");
         assertThat(report.errors()).isEqualTo(1);
         assertThat(watched.names(30)).containsExactly("c.csv");
         inbox.unlistable.clear();

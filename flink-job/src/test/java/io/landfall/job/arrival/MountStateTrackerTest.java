@@ -3,6 +3,7 @@ package io.landfall.job.arrival;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.event.EventData.MountState;
+import io.landfall.contract.message.Message;
 import io.landfall.job.arrival.ArrivalNotice.MountSeen;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,6 +78,6 @@ class MountStateTrackerTest {
     }
 
     private static ScanReport report(MountState state, String detail) {
-        return new ScanReport(state, detail, 0, 0, Duration.ZERO, 0, Duration.ZERO, START);
+        return new ScanReport(state, Message.text(detail), 0, 0, Duration.ZERO, 0, Duration.ZERO, START);
     }
 }

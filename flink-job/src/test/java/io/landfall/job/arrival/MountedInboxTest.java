@@ -151,7 +151,7 @@ class MountedInboxTest {
         assertThatThrownBy(() -> new MountedInbox(file, "").root()).isInstanceOf(NotDirectoryException.class);
         InboxWatchDriver gone =
                 new InboxWatchDriver(new MountedInbox(folder.resolve("gone"), ""), FolderRulesBuilder.of("d", "**"));
-        assertThat(gone.scan(0).detail()).isEqualTo("/mnt/inbox does not exist: mount it again");
+        assertThat(gone.scan(0).detail().english()).isEqualTo("/mnt/inbox does not exist: mount it again");
     }
 
     @Test

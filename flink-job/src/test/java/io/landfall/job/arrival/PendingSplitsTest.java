@@ -3,6 +3,7 @@ package io.landfall.job.arrival;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.event.EventData.MountState;
+import io.landfall.contract.message.Message;
 import io.landfall.job.arrival.ArrivalNotice.MountSeen;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +50,8 @@ class PendingSplitsTest {
 
     private static List<InboxSplit> splits(String file, int count) {
         return IntStream.range(0, count)
-                .mapToObj(i -> new InboxSplit(file + "-" + i, new MountSeen(MountState.LIVE, "", Instant.EPOCH)))
+                .mapToObj(i ->
+                        new InboxSplit(file + "-" + i, new MountSeen(MountState.LIVE, Message.NONE, Instant.EPOCH)))
                 .toList();
     }
 }

@@ -75,8 +75,9 @@ class JanitorTest {
             gone.removeAll(there());
             assertThat(gone).as("removed, seed %s", seed).isEqualTo(mustGo);
             assertThat(there()).as("still there, seed %s", seed).isEqualTo(mustStay);
-            assertThat(dry.inWords().replace("would remove", "removed")).isEqualTo(sweep.inWords());
-            assertThat(janitor.sweep(AGE, false).inWords()).startsWith("nothing to remove");
+            assertThat(dry.inWords().english().replace("would remove", "removed"))
+                    .isEqualTo(sweep.inWords().english());
+            assertThat(janitor.sweep(AGE, false).inWords().english()).startsWith("nothing to remove");
         }
     }
 

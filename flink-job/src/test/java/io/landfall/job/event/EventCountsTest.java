@@ -10,6 +10,7 @@ import io.landfall.contract.event.EventData.FileSealed;
 import io.landfall.contract.event.EventData.FileValidated;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.message.Message;
 import io.landfall.job.NotedMetrics;
 import java.time.Instant;
 import java.util.List;
@@ -65,13 +66,13 @@ class EventCountsTest {
 
     @Test
     void countsFilesThatAreLargerThanExpected() {
-        String note = OversizedNote.of((20 << 20) + 1, 20 << 20);
+        Message note = OversizedNote.of((20 << 20) + 1, 20 << 20);
         RowCounts rows = new RowCounts(1, 1, 0, 0);
 
         counts.count(new FileValidated(FILE, rows, Map.of(), List.of(), List.of("column a is missing")));
-        counts.count(new FileValidated(FILE, rows, Map.of(), List.of(), List.of(note)));
+        counts.count(new FileValidated(FILE, rows, Map.of(), List.of(), List.of(note.english()), List.of(note)));
 
-        assertThat(note).isEqualTo("the file has 21 MB, more than the 20 MB that its contract expects");
+        assertThat(note.english()).isEqualTo("the file has 21 MB, more than the 20 MB that its contract expects");
         assertThat(metrics.value("landfall.dataset=trades.oversizedFiles")).isOne();
     }
 }

@@ -16,6 +16,7 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.message.Message;
 import io.landfall.job.arrival.ArrivalNotice;
 import io.landfall.job.arrival.InboxSplit;
 import io.landfall.job.landing.Claim;
@@ -74,10 +75,15 @@ class StreamTypesTest {
         Failure failure = new Failure("s", "r", "m");
         assertRoundTrip(ArrivalNotice.class, SETTLED);
         assertRoundTrip(ArrivalNotice.class, new ArrivalNotice.SettledFiles("climate", List.of(SETTLED, SETTLED)));
-        assertRoundTrip(ArrivalNotice.class, new ArrivalNotice.MountSeen(MountState.DEAD, "gone", TIME));
+        assertRoundTrip(
+                ArrivalNotice.class,
+                new ArrivalNotice.MountSeen(
+                        MountState.DEAD, Message.of("inbox.gone").with("path", "inbox"), TIME));
         assertRoundTrip(ArrivalNotice.class, new ArrivalNotice.ContractsSeen(3));
         assertRoundTrip(ArrivalNotice.class, new ArrivalNotice.UnknownFile("new/a.csv", 5, TIME, TIME));
-        assertRoundTrip(ArrivalNotice.class, new ArrivalNotice.WaitingFile("climate", "a.gz", 5, TIME, "why", TIME));
+        assertRoundTrip(
+                ArrivalNotice.class,
+                new ArrivalNotice.WaitingFile("climate", "a.gz", 5, TIME, Message.of("wait.data-file"), TIME));
         assertRoundTrip(Claim.class, claim);
         assertRoundTrip(Claims.class, new Claims(List.of(claim), List.of(result)));
         assertRoundTrip(

@@ -12,6 +12,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.dataset.FileRules.EmptyFile;
 import io.landfall.contract.dataset.FileRules.UnexpectedColumns;
+import io.landfall.contract.message.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +85,7 @@ class HeaderTest {
     @Test
     void reportsMissingDesirableAndUnexpectedColumns() throws Exception {
         assertThat(Header.check(List.of("Время", "y", "z", ""), contract(UnexpectedColumns.WARN)))
+                .map(Message::english)
                 .containsExactly(
                         "desirable columns are missing: 'Speed'",
                         "columns that the contract doesn't name were left out: 'y', number 4 (without a name)");

@@ -1,5 +1,6 @@
 package io.landfall.job.landing;
 
+import io.landfall.contract.message.Message;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.RawCopy;
@@ -37,7 +38,7 @@ public final class LandedTexts {
                 header,
                 List.of(new LandedFile.Entry(0, "", true, start, end)),
                 ranges,
-                List.of("a note"),
+                List.of(Message.text("a note")),
                 List.of(new KeptCompanion("run", "a.yaml", "raw/any/companion-run", 7, TIME, "ef")),
                 Map.of("run.limit", "5"));
     }

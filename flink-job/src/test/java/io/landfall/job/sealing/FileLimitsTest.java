@@ -20,6 +20,8 @@ class FileLimitsTest {
         FileRules rules = rules(0, Long.MAX_VALUE, new RejectLimit(BigDecimal.valueOf(5), true, false));
         assertThat(problem(rules, 1000, 49)).isEmpty();
         assertThat(problem(rules, 1000, 50).orElseThrow())
+                .usingRecursiveComparison()
+                .ignoringFields("coded")
                 .isEqualTo(new Failure(
                         "validation",
                         "too-many-rejected",

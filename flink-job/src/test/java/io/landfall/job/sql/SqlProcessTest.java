@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.ContractSql.Check;
 import io.landfall.contract.dataset.ContractSql.Computed;
 import io.landfall.contract.dataset.ContractSql.Place;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
 import io.landfall.job.landing.SqlInputs;
 import io.landfall.job.sql.SqlAnswer.Stored;
 import java.nio.file.Files;
@@ -350,6 +351,6 @@ class SqlProcessTest {
         SqlAnswer answer = run(
                 "CREATE VIEW checks AS SELECT parameter('plan.site') = 'A' AS \"of A\", parameter('x') IS NULL AS none",
                 Duration.ofMinutes(1));
-        assertThat(answer.problems()).containsExactly("of A", "none");
+        assertThat(answer.problems()).map(Message::english).containsExactly("of A", "none");
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
-import io.landfall.contract.text.KnownMessages;
+import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RejectionMessagesTest {
-    private static final KnownMessages RUSSIAN = KnownMessages.in("ru");
 
     private static Column column(ColumnType type) {
         Optional<BigDecimal> bound = Optional.of(BigDecimal.TEN);
@@ -25,8 +24,7 @@ class RejectionMessagesTest {
     @Test
     void haveARussianTranslationEach() {
         RejectionMessages messages = new RejectionMessages(CsvDialect.of("windows-1251", ';', '"', 0, ',', List.of()));
-        List<String> all = new ArrayList<>(List.of(
-                messages.columns(3, 4), messages.quoting(), "speed: row 7 has the same, and it must be unique"));
+        List<Message> all = new ArrayList<>(List.of(messages.columns(3, 4), messages.quoting()));
         for (String rule : List.of("required", "minimum", "maximum", "pattern", "enum", "encoding")) {
             all.add(messages.of(column(new ColumnType.Int64()), rule, "x y"));
         }
@@ -42,10 +40,10 @@ class RejectionMessagesTest {
             all.add(messages.of(column(type), "type", "x y"));
         }
         assertThat(all)
-                .allSatisfy(message -> assertThat(RUSSIAN.translate(message))
+                .allSatisfy(message -> assertThat(message.in("ru"))
                         .containsPattern("[а-я]{2}")
                         .doesNotContainPattern("[a-z]{2,} [a-z]{2,}"));
-        assertThat(RUSSIAN.translate(messages.of(column(new ColumnType.Float64()), "type", "3o5")))
+        assertThat(messages.of(column(new ColumnType.Float64()), "type", "3o5").in("ru"))
                 .isEqualTo("«v»: «3o5» – не число вида 12,5");
     }
 }

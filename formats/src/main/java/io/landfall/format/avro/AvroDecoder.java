@@ -1,5 +1,6 @@
 package io.landfall.format.avro;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.record.EpochTimes;
 import io.landfall.format.record.RecordBuilder;
 import io.landfall.format.record.RecordLimits;
@@ -123,7 +124,7 @@ final class AvroDecoder {
     private String string(long length) throws IOException {
         if (length > RecordLimits.VALUE) {
             throw new UnreadableFileException(
-                    RecordLimits.TOO_LONG, "a name in a map is longer than " + (RecordLimits.VALUE >> 20) + " MB");
+                    RecordLimits.TOO_LONG, Message.of("avro.long-name").with("megabytes", RecordLimits.VALUE >> 20));
         }
         return new String(read(length), StandardCharsets.UTF_8);
     }

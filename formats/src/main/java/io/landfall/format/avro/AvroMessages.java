@@ -1,6 +1,7 @@
 package io.landfall.format.avro;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.record.RecordBuilder;
 import io.landfall.format.record.RecordSink;
@@ -96,8 +97,8 @@ public final class AvroMessages {
         }
 
         @Override
-        public void malformed(long line, String rule, String reason, byte[] raw, int offset, int length) {
-            problem = reason;
+        public void malformed(long line, String rule, Message reason, byte[] raw, int offset, int length) {
+            problem = reason.english();
         }
     }
 }

@@ -2,6 +2,7 @@ package io.landfall.format.avro;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.record.RecordBuilder;
 import io.landfall.format.record.RecordLimits;
@@ -73,8 +74,7 @@ public final class AvroReader implements RecordReader {
         this.expansion = expansion;
         try {
             if (!Arrays.equals(bytes(MAGIC.length), MAGIC)) {
-                throw new UnreadableFileException(
-                        "corrupt", "the file is no Avro object container; it must begin with 'Obj' and 1");
+                throw new UnreadableFileException("corrupt", Message.of("avro.other-format"));
             }
             Map<String, byte[]> metadata = metadata();
             this.sync = bytes(SYNC_BYTES);
@@ -92,14 +92,13 @@ public final class AvroReader implements RecordReader {
             throw new UnreadableFileException(
                     "unsupported",
                     schema.getType() == Schema.Type.RECORD
-                            ? "the Avro file is packed by '" + UntrustedText.line(codec, 40)
-                                    + "'; write it with deflate, snappy, zstandard, bzip2 or unpacked"
-                            : "the Avro file holds no records; its schema must be a record with the columns");
+                            ? Message.of("avro.codec").with("codec", UntrustedText.line(codec, 40))
+                            : Message.of("avro.no-records"));
         }
     }
 
     private static IOException judged(Throwable failure) {
-        return DecoderFailures.classify(failure, "the Avro file", "send it again, or export it again");
+        return DecoderFailures.classify(failure, Message.of("avro.file"), Message.of("format.export-again"));
     }
 
     private byte[] bytes(int count) throws IOException {
@@ -259,9 +258,7 @@ public final class AvroReader implements RecordReader {
         byte[] part = Arrays.copyOf(bytes, length);
         if (bytes.length > MAX_SNAPPY_BLOCK || Snappy.uncompressedLength(part) > MAX_SNAPPY_BLOCK) {
             throw new UnreadableFileException(
-                    RecordLimits.TOO_LONG,
-                    "the Avro file has a block of more than " + (MAX_SNAPPY_BLOCK >> 20)
-                            + " MB; write it with smaller blocks");
+                    RecordLimits.TOO_LONG, Message.of("avro.long-block").with("megabytes", MAX_SNAPPY_BLOCK >> 20));
         }
         byte[] unpacked = Snappy.uncompress(part);
         CRC32 crc = new CRC32();

@@ -1,6 +1,7 @@
 package io.landfall.format.container;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import io.landfall.contract.message.Message;
 import io.landfall.format.container.ZipDirectory.Member;
 import io.landfall.format.source.ChannelStream;
 import io.landfall.format.source.ContentLimits;
@@ -242,17 +243,18 @@ public final class Container implements Closeable {
     }
 
     private IOException classified(Throwable failure, Optional<Member> member) {
-        return DecoderFailures.classify(failure, what(member), "send it again, or pack it again");
+        return DecoderFailures.classify(failure, what(member), Message.of("zip.pack-again"));
     }
 
-    private String what(Optional<Member> member) {
+    private Message what(Optional<Member> member) {
         return switch (kind) {
-            case GZIP -> "the gzip file";
-            case ZSTD -> "the zstd file";
-            case BZIP2 -> "the bzip2 file";
+            case GZIP -> Message.of("zip.packed-file").with("kind", "gzip");
+            case ZSTD -> Message.of("zip.packed-file").with("kind", "zstd");
+            case BZIP2 -> Message.of("zip.packed-file").with("kind", "bzip2");
             case ZIP ->
-                member.map(each -> EntryName.shown(each.name()) + " in the zip").orElse("the zip");
-            case PLAIN, FOREIGN -> "the file";
+                member.map(each -> Message.of("zip.member").with("name", EntryName.shown(each.name())))
+                        .orElse(Message.of("zip.file"));
+            case PLAIN, FOREIGN -> Message.of("format.file");
         };
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.format.container;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.DecoderFailures;
 import io.landfall.format.source.UnreadableFileException;
@@ -12,7 +13,7 @@ import java.io.InputStream;
  */
 final class DecodedStream extends InputStream {
     private final InputStream decoder;
-    private final String what;
+    private final Message what;
     private final ContentLimits limits;
     private final long original;
     private long decoded;
@@ -23,7 +24,7 @@ final class DecodedStream extends InputStream {
      * @param what name of the content in messages
      * @param original length of the compressed data in bytes
      */
-    DecodedStream(InputStream decoder, String what, ContentLimits limits, long original) {
+    DecodedStream(InputStream decoder, Message what, ContentLimits limits, long original) {
         this.decoder = decoder;
         this.what = what;
         this.limits = limits;
@@ -47,7 +48,7 @@ final class DecodedStream extends InputStream {
                 read = decoder.read(target, offset, length);
             }
         } catch (IOException | RuntimeException e) {
-            throw DecoderFailures.classify(e, what, "send it again, or pack it again");
+            throw DecoderFailures.classify(e, what, Message.of("zip.pack-again"));
         }
         if (read > 0) {
             decoded += read;

@@ -1,5 +1,6 @@
 package io.landfall.format.container;
 
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.regex.Pattern;
@@ -22,9 +23,7 @@ final class EntryName {
         }
         if (leaves || name.isEmpty()) {
             throw new UnreadableFileException(
-                    "unsafe-name",
-                    "the archive holds a file named " + shown(name)
-                            + ", which could leave its folder when unpacked; pack the files with plain relative names");
+                    "unsafe-name", Message.of("zip.unsafe-name").with("name", shown(name)));
         }
     }
 

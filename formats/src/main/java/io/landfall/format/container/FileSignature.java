@@ -1,5 +1,6 @@
 package io.landfall.format.container;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.container.Container.Kind;
 import io.landfall.format.source.UnreadableFileException;
 import java.nio.charset.StandardCharsets;
@@ -7,7 +8,6 @@ import java.util.Locale;
 
 /** Detects file formats from their first bytes. */
 public final class FileSignature {
-    private static final String WHAT_TO_SEND = "send the data itself, or packed by gzip, zstd, bzip2 or zip";
 
     private static final int TAR_PLACE = 257;
     private static final byte[] TAR = "ustar".getBytes(StandardCharsets.US_ASCII);
@@ -69,27 +69,23 @@ public final class FileSignature {
     /** Explains why a file format is not supported. */
     public static UnreadableFileException refusal(byte[] head, int length) {
         return has(head, length, 0, OLD_OFFICE)
-                ? new UnreadableFileException(
-                        "unsupported",
-                        "it is an Excel workbook of the old kind (.xls) or one with a password; save it as .xlsx"
-                                + " without a password")
-                : new UnreadableFileException(
-                        "unsupported", "it is an archive of a kind that isn't read; " + WHAT_TO_SEND);
+                ? new UnreadableFileException("unsupported", Message.of("xlsx.old"))
+                : new UnreadableFileException("unsupported", Message.of("zip.other-kind"));
     }
 
     public static UnreadableFileException nested(Kind kind) {
         return new UnreadableFileException(
                 "nested",
-                (kind == Kind.FOREIGN
-                                ? "an archive or old document"
-                                : "another " + kind.name().toLowerCase(Locale.ROOT))
-                        + " is packed in it; " + WHAT_TO_SEND + ", once");
+                Message.of("zip.nested")
+                        .with(
+                                "inner",
+                                kind == Kind.FOREIGN
+                                        ? Message.of("zip.inner-unknown")
+                                        : Message.of("zip.inner")
+                                                .with("kind", kind.name().toLowerCase(Locale.ROOT))));
     }
 
     public static UnreadableFileException office() {
-        return new UnreadableFileException(
-                "unsupported",
-                "it is an Excel workbook or another Office document, not what the contract declares; save the sheet"
-                        + " in the declared format, or declare landfall.format: xlsx");
+        return new UnreadableFileException("unsupported", Message.of("xlsx.not-declared"));
     }
 }

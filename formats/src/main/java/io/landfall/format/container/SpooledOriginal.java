@@ -1,5 +1,6 @@
 package io.landfall.format.container;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.Closeable;
@@ -43,9 +44,7 @@ final class SpooledOriginal implements Original, Closeable {
                 length += read;
                 if (length > most) {
                     throw new UnreadableFileException(
-                            "expansion",
-                            "it unpacks to more than " + most
-                                    + " bytes, and its format can't be read while it is unpacked; send it unpacked");
+                            "expansion", Message.of("zip.too-long-to-spool").with("bytes", most));
                 }
                 ByteBuffer bytes = ByteBuffer.wrap(block, 0, read);
                 while (bytes.hasRemaining()) {

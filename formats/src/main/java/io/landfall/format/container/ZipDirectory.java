@@ -1,5 +1,6 @@
 package io.landfall.format.container;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.SourceChannel;
 import io.landfall.format.source.UnreadableFileException;
@@ -83,18 +84,16 @@ public final class ZipDirectory {
      *
      * @throws IOException if it can't be read
      */
-    public static Optional<String> missingEnd(SeekableByteChannel zip) throws IOException {
+    public static Optional<Message> missingEnd(SeekableByteChannel zip) throws IOException {
         ZipDirectory directory = new ZipDirectory(SourceChannel.of(zip), ContentLimits.DEFAULT);
         try {
             Place place = directory.place();
             long start = place.end() - place.bytes();
             boolean listed =
                     place.bytes() == 0 || directory.bytes(start, HEADER_BYTES).getInt(0) == HEADER;
-            return listed
-                    ? Optional.empty()
-                    : Optional.of("its zip directory is not where its end says; part of it is missing");
+            return listed ? Optional.empty() : Optional.of(Message.of("incomplete.zip-part"));
         } catch (UnreadableFileException e) {
-            return Optional.of("it has no zip directory at its end; the upload is not finished or was interrupted");
+            return Optional.of(Message.of("incomplete.zip-end"));
         } catch (SourceChannel.SourceException e) {
             throw e.failure();
         }
@@ -124,11 +123,12 @@ public final class ZipDirectory {
         if (place.entries() > limits.entries()) {
             throw new UnreadableFileException(
                     "too-many-entries",
-                    "the zip says that it holds " + place.entries() + " files; at most " + limits.entries()
-                            + " are taken: split it");
+                    Message.of("zip.many-entries")
+                            .with("files", place.entries())
+                            .with("max", limits.entries()));
         }
         if (place.offset() < 0 || place.bytes() < 0 || place.offset() > place.end() - place.bytes()) {
-            throw corrupt("its directory lies outside of it");
+            throw corrupt(Message.of("zip.directory-outside"));
         }
         List<Member> members = new ArrayList<>();
         long at = place.offset();
@@ -136,19 +136,19 @@ public final class ZipDirectory {
         for (long i = 0; i < place.entries(); i++) {
             ByteBuffer header = bytes(at, HEADER_BYTES);
             if (at + HEADER_BYTES > end || header.getInt(0) != HEADER) {
-                throw corrupt("its directory is shorter than it says");
+                throw corrupt(Message.of("zip.directory-short"));
             }
             int name = Short.toUnsignedInt(header.getShort(28));
             int extra = Short.toUnsignedInt(header.getShort(30));
             int comment = Short.toUnsignedInt(header.getShort(32));
             if (at + HEADER_BYTES + name + extra + comment > end) {
-                throw corrupt("its directory is shorter than it says");
+                throw corrupt(Message.of("zip.directory-short"));
             }
             members.add(member(header, bytes(at + HEADER_BYTES, name + extra), name));
             at += HEADER_BYTES + name + extra + comment;
         }
         if (at != end) {
-            throw corrupt("its directory is longer than it says");
+            throw corrupt(Message.of("zip.directory-long"));
         }
         return apart(members, place.offset());
     }
@@ -161,8 +161,7 @@ public final class ZipDirectory {
                 return place(bytes.slice(i, END_BYTES).order(ByteOrder.LITTLE_ENDIAN), length - tail + i);
             }
         }
-        throw new UnreadableFileException(
-                "truncated", "the zip has no directory at its end, so that it was cut; send it again");
+        throw new UnreadableFileException("truncated", Message.of("zip.cut"));
     }
 
     private Place place(ByteBuffer end, long at) throws IOException {
@@ -184,11 +183,11 @@ public final class ZipDirectory {
 
     private Place place64(long at) throws IOException {
         if (at < 0 || at > length - END_64_BYTES) {
-            throw corrupt("its directory lies outside of it");
+            throw corrupt(Message.of("zip.directory-outside"));
         }
         ByteBuffer end = bytes(at, END_64_BYTES);
         if (end.getInt(0) != END_64) {
-            throw corrupt("its directory lies elsewhere");
+            throw corrupt(Message.of("zip.directory-elsewhere"));
         }
         if (end.getInt(16) != 0 || end.getInt(20) != 0 || end.getLong(24) != end.getLong(32)) {
             throw severalDisks();
@@ -198,16 +197,14 @@ public final class ZipDirectory {
     }
 
     private static UnreadableFileException severalDisks() {
-        return new UnreadableFileException(
-                "unsupported", "the zip is a part of an archive of several volumes; send one whole zip");
+        return new UnreadableFileException("unsupported", Message.of("zip.volumes"));
     }
 
     private Member member(ByteBuffer header, ByteBuffer nameAndExtra, int nameBytes) throws UnreadableFileException {
         if (nameBytes > limits.nameBytes()) {
             throw new UnreadableFileException(
                     "unsafe-name",
-                    "a file in the zip has a name of " + nameBytes + " bytes; at most " + limits.nameBytes()
-                            + " are taken");
+                    Message.of("zip.long-name").with("bytes", nameBytes).with("max", limits.nameBytes()));
         }
         int flags = header.getShort(8);
         byte[] rawName = new byte[nameBytes];
@@ -234,16 +231,17 @@ public final class ZipDirectory {
     private static void checkReadable(Member member, int flags, int method) throws UnreadableFileException {
         if ((flags & ENCRYPTED) != 0) {
             throw new UnreadableFileException(
-                    "encrypted", EntryName.shown(member.name()) + " in the zip needs a password; pack it without one");
+                    "encrypted", Message.of("zip.password").with("name", EntryName.shown(member.name())));
         }
         if (method != 0 && method != 8) {
             throw new UnreadableFileException(
                     "unsupported",
-                    EntryName.shown(member.name()) + " in the zip is packed by method " + method
-                            + "; pack it with the ordinary one (deflate)");
+                    Message.of("zip.method")
+                            .with("name", EntryName.shown(member.name()))
+                            .with("method", method));
         }
         if (method == 0 && member.packed() != member.size()) {
-            throw corrupt("it gives a wrong size for " + EntryName.shown(member.name()));
+            throw corrupt(Message.of("zip.wrong-size").with("name", EntryName.shown(member.name())));
         }
     }
 
@@ -279,7 +277,7 @@ public final class ZipDirectory {
             at = end;
         }
         if (size < 0 || packed < 0 || offset < 0) {
-            throw corrupt("it gives a size that is no size");
+            throw corrupt(Message.of("zip.impossible-size"));
         }
         return new Sizes(size, packed, offset);
     }
@@ -294,7 +292,7 @@ public final class ZipDirectory {
             long bound = i + 1 < byOffset.size() ? byOffset.get(i + 1).offset() : directory;
             long room = bound - member.offset() - LOCAL_BYTES - member.rawName().length;
             if (room < 0 || member.packed() > room) {
-                throw corrupt(EntryName.shown(member.name()) + " reaches into what follows it");
+                throw corrupt(Message.of("zip.overlap").with("name", EntryName.shown(member.name())));
             }
             bounds.put(member, bound);
         }
@@ -320,12 +318,12 @@ public final class ZipDirectory {
     private ByteBuffer bytes(long at, int count) throws IOException {
         byte[] bytes = new byte[count];
         if (at < 0 || channel.readAt(at, bytes, 0, count) < count) {
-            throw corrupt("its directory reaches beyond its end");
+            throw corrupt(Message.of("zip.directory-beyond"));
         }
         return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    public static UnreadableFileException corrupt(String how) {
-        return new UnreadableFileException("corrupt", "the zip is damaged: " + how + "; pack it again");
+    public static UnreadableFileException corrupt(Message how) {
+        return new UnreadableFileException("corrupt", Message.of("zip.damaged").with("how", how));
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.format.container;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.container.ZipDirectory.Member;
 import io.landfall.format.source.ChannelStream;
 import io.landfall.format.source.SourceChannel;
@@ -44,8 +45,7 @@ public final class ZipMemberStream extends InputStream {
                         bytes, ZipDirectory.LOCAL_BYTES, bytes.length, member.rawName(), 0, member.rawName().length);
         long start = member.offset() + bytes.length + Short.toUnsignedInt(header.getShort(28));
         if (!same || member.packed() > member.bound() - start) {
-            throw ZipDirectory.corrupt(
-                    EntryName.shown(member.name()) + " is not at the place that the directory gives");
+            throw ZipDirectory.corrupt(Message.of("zip.misplaced").with("name", EntryName.shown(member.name())));
         }
         return start;
     }
@@ -64,10 +64,10 @@ public final class ZipMemberStream extends InputStream {
             read += count;
         }
         if (read > member.size() || (count < 0 && read < member.size())) {
-            throw ZipDirectory.corrupt("it gives a wrong size for " + EntryName.shown(member.name()));
+            throw ZipDirectory.corrupt(Message.of("zip.wrong-size").with("name", EntryName.shown(member.name())));
         }
         if (count < 0 && crc.getValue() != member.crc()) {
-            throw ZipDirectory.corrupt("the checksum of " + EntryName.shown(member.name()) + " is wrong");
+            throw ZipDirectory.corrupt(Message.of("zip.checksum").with("name", EntryName.shown(member.name())));
         }
         return count;
     }
@@ -76,7 +76,7 @@ public final class ZipMemberStream extends InputStream {
         try {
             return unpacked.read(target, offset, length);
         } catch (EOFException e) {
-            throw ZipDirectory.corrupt(EntryName.shown(member.name()) + " ends in the middle");
+            throw ZipDirectory.corrupt(Message.of("zip.member-cut").with("name", EntryName.shown(member.name())));
         }
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
 import io.landfall.format.record.RecordBuilder;
 import io.landfall.format.record.RecordLimits;
 import io.landfall.format.record.RecordReader;
@@ -67,27 +68,31 @@ public final class JsonArrayReader implements RecordReader {
             return !ended;
         } catch (StreamConstraintsException e) {
             throw new UnreadableFileException(
-                    RecordLimits.TOO_LONG, place(e) + " in element " + number + ": " + JsonErrorMessage.text(e));
+                    RecordLimits.TOO_LONG,
+                    Message.of("common.about")
+                            .with("subject", placeInElement(e))
+                            .with("message", JsonErrorMessage.text(e)));
         } catch (JsonEOFException e) {
             throw truncated();
         } catch (JacksonException e) {
             throw new UnreadableFileException(
                     RULE,
-                    place(e) + (number > 0 ? " in element " + number : "") + ": " + JsonErrorMessage.text(e)
-                            + "; the file must be one JSON array of objects");
+                    Message.of("json.array-syntax")
+                            .with("place", number > 0 ? placeInElement(e) : JsonErrorMessage.place(e))
+                            .with("error", JsonErrorMessage.text(e)));
         }
     }
 
-    private static String place(JacksonException problem) {
-        return "line " + JsonErrorMessage.line(problem) + ", column " + JsonErrorMessage.column(problem);
+    private Message placeInElement(JacksonException problem) {
+        return Message.of("json.in-element")
+                .with("place", JsonErrorMessage.place(problem))
+                .with("element", number);
     }
 
     private UnreadableFileException truncated() {
         return new UnreadableFileException(
                 "truncated",
-                "the array's closing bracket ']' is missing"
-                        + (number > 0 ? " after element " + number : "; even an empty array is written []")
-                        + ", so that the file was cut; send it again");
+                number > 0 ? Message.of("json.array-cut").with("element", number) : Message.of("json.array-cut-empty"));
     }
 
     private void begin() throws IOException {
@@ -106,12 +111,9 @@ public final class JsonArrayReader implements RecordReader {
         if (first != JsonToken.START_ARRAY) {
             throw new UnreadableFileException(
                     RULE,
-                    "the file must be one JSON array of objects, [{…}, …]; it begins with "
-                            + JsonRecordDecoder.called(first)
-                            + (first == JsonToken.START_OBJECT
-                                    ? ": if each line is an object, declare landfall.format: json-lines; if the"
-                                            + " object has an array of rows, name it with landfall.rows"
-                                    : ""));
+                    first == JsonToken.START_OBJECT
+                            ? Message.of("json.object-for-array")
+                            : Message.of("json.no-array").with("found", JsonRecordDecoder.called(first)));
         }
     }
 
@@ -130,7 +132,7 @@ public final class JsonArrayReader implements RecordReader {
         }
         if (here != JsonToken.START_ARRAY) {
             throw new UnreadableFileException(
-                    RULE, "the file has no array " + String.join(".", path) + "[*], which landfall.rows names");
+                    RULE, Message.of("json.file-lacks-rows").with("path", path));
         }
     }
 
@@ -162,9 +164,9 @@ public final class JsonArrayReader implements RecordReader {
             if (parser.nextToken() != null) {
                 throw new UnreadableFileException(
                         RULE,
-                        "line " + parser.currentTokenLocation().getLineNr() + ", column "
-                                + parser.currentTokenLocation().getColumnNr()
-                                + ": something follows the array; the file must be one JSON array alone");
+                        Message.of("json.after-array")
+                                .with("line", parser.currentTokenLocation().getLineNr())
+                                .with("column", parser.currentTokenLocation().getColumnNr()));
             }
             ended = true;
             return;
@@ -185,7 +187,7 @@ public final class JsonArrayReader implements RecordReader {
         sink.malformed(
                 number,
                 RULE,
-                "each element of the array must be an object {…}; this is " + JsonRecordDecoder.called(token),
+                Message.of("json.element-no-object").with("found", JsonRecordDecoder.called(token)),
                 window.array(),
                 from,
                 window.index(end()) - from);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.record.RecordBuilder;
 import io.landfall.format.record.RecordLimits;
@@ -54,19 +55,19 @@ public final class JsonColumnsReader implements RecordReader {
         if (document.length > RecordLimits.RECORD) {
             throw new UnreadableFileException(
                     RecordLimits.TOO_LONG,
-                    "it is longer than " + (RecordLimits.RECORD >> 20) + " MB, the limit for rows in parallel arrays");
+                    Message.of("json.columns-long").with("megabytes", RecordLimits.RECORD >> 20));
         }
         List<String> path = List.of(contract.place().orElse(ALL).split("\\."));
         try {
             find(document, path.subList(0, path.size() - 1));
         } catch (StreamConstraintsException e) {
-            throw new UnreadableFileException(RecordLimits.TOO_LONG, place(e) + JsonErrorMessage.text(e));
+            throw new UnreadableFileException(RecordLimits.TOO_LONG, withPlace(e));
         } catch (JacksonException e) {
             if (e instanceof JsonEOFException
                     || (e.getLocation() != null && e.getLocation().getByteOffset() >= document.length)) {
-                throw new UnreadableFileException("truncated", "the document ends too early; send it again");
+                throw new UnreadableFileException("truncated", Message.of("json.cut"));
             }
-            throw new UnreadableFileException(RULE, place(e) + JsonErrorMessage.text(e));
+            throw new UnreadableFileException(RULE, withPlace(e));
         }
     }
 
@@ -75,8 +76,10 @@ public final class JsonColumnsReader implements RecordReader {
         return place.endsWith(ALL);
     }
 
-    private static String place(JacksonException problem) {
-        return "line " + JsonErrorMessage.line(problem) + ", column " + JsonErrorMessage.column(problem) + ": ";
+    private static Message withPlace(JacksonException problem) {
+        return Message.of("common.about")
+                .with("subject", JsonErrorMessage.place(problem))
+                .with("message", JsonErrorMessage.text(problem));
     }
 
     /** Finds the object and its arrays, and reads the document to its end. */
@@ -88,9 +91,7 @@ public final class JsonColumnsReader implements RecordReader {
             }
             if (here != JsonToken.START_OBJECT) {
                 throw new UnreadableFileException(
-                        RULE,
-                        "it has no object " + String.join(".", path)
-                                + " with an array for each column, which landfall.rows names");
+                        RULE, Message.of("json.lacks-columns").with("path", path));
             }
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 String name = parser.currentName();
@@ -105,7 +106,7 @@ public final class JsonColumnsReader implements RecordReader {
             }
         }
         if (columns.isEmpty()) {
-            throw new UnreadableFileException(RULE, "the object that landfall.rows names has no arrays");
+            throw new UnreadableFileException(RULE, Message.of("json.no-columns"));
         }
         rows = columns.get(0).length();
     }
@@ -118,14 +119,19 @@ public final class JsonColumnsReader implements RecordReader {
             length++;
         }
         if (columns.size() == MOST_COLUMNS) {
-            throw new UnreadableFileException("too-many-columns", "it has more than " + MOST_COLUMNS + " columns");
+            throw new UnreadableFileException(
+                    "too-many-columns", Message.of("json.many-columns").with("max", MOST_COLUMNS));
         }
         if (!columns.isEmpty() && columns.get(0).length() != length) {
             throw new UnreadableFileException(
                     RULE,
-                    "its arrays have different lengths: "
-                            + described(columns.get(0).name(), columns.get(0).length()) + ", "
-                            + described(name, length));
+                    Message.of("json.lengths-differ")
+                            .with(
+                                    "first",
+                                    described(
+                                            columns.get(0).name(),
+                                            columns.get(0).length()))
+                            .with("other", described(name, length)));
         }
         JsonParser values = factory.createParser(
                 document, start, (int) parser.currentLocation().getByteOffset() - start);
@@ -133,8 +139,10 @@ public final class JsonColumnsReader implements RecordReader {
         columns.add(new Values(name, length, values));
     }
 
-    private static String described(String name, long length) {
-        return UntrustedText.line(name, LONGEST_NAME) + " has " + length + " values";
+    private static Message described(String name, long length) {
+        return Message.of("json.length")
+                .with("name", UntrustedText.line(name, LONGEST_NAME))
+                .with("values", length);
     }
 
     @Override

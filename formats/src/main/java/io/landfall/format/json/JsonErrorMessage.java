@@ -2,6 +2,7 @@ package io.landfall.format.json;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 
 /** Describes errors of the JSON parser for people. */
@@ -31,9 +32,11 @@ final class JsonErrorMessage {
     }
 
     /** Which limit is exceeded. */
-    static String tooLong(StreamConstraintsException problem) {
-        return "column " + column(problem)
-                + ": a value, name or number is too long, or objects are nested too deep in each" + " other ("
-                + text(problem) + ")";
+    static Message tooLong(StreamConstraintsException problem) {
+        return Message.of("json.too-long").with("column", column(problem)).with("error", text(problem));
+    }
+
+    static Message place(JacksonException problem) {
+        return Message.of("common.place").with("line", line(problem)).with("column", column(problem));
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.record.BoundedBytes;
 import io.landfall.format.record.RecordBuilder;
@@ -135,9 +136,8 @@ public final class JsonLinesReader implements RecordReader {
             malformed(
                     sink,
                     RULE,
-                    "the message can't be decoded as Avro: "
-                            + UntrustedText.line(undecoded.get().cause(), 200)
-                            + "; its bytes are kept, and reprocess tries again");
+                    Message.of("avro.undecoded")
+                            .with("cause", UntrustedText.line(undecoded.get().cause(), 200)));
         } else if (!path.isEmpty()) {
             openRows(length, sink);
         } else if (shape == null || !shape.read(line.array(), length, lineNumber, sink)) {
@@ -153,8 +153,12 @@ public final class JsonLinesReader implements RecordReader {
                 malformed(
                         sink,
                         RULE,
-                        "the line must be a JSON object {…}; it is "
-                                + (first == null ? "empty" : JsonRecordDecoder.called(first)));
+                        Message.of("json.line-no-object")
+                                .with(
+                                        "found",
+                                        first == null
+                                                ? Message.of("json.found.nothing")
+                                                : JsonRecordDecoder.called(first)));
                 return;
             }
             JsonRecordDecoder.object(parser, record);
@@ -162,8 +166,8 @@ public final class JsonLinesReader implements RecordReader {
                 malformed(
                         sink,
                         RULE,
-                        "column " + parser.currentTokenLocation().getColumnNr()
-                                + ": something follows the object; each line must hold one object alone");
+                        Message.of("json.after-object")
+                                .with("column", parser.currentTokenLocation().getColumnNr()));
                 return;
             }
         } catch (StreamConstraintsException e) {
@@ -193,7 +197,7 @@ public final class JsonLinesReader implements RecordReader {
                 rows = parser;
             } else {
                 parser.close();
-                malformed(sink, RULE, "it has no array " + String.join(".", path) + "[*], which landfall.rows names");
+                malformed(sink, RULE, Message.of("json.line-lacks-rows").with("path", path));
             }
         } catch (IOException e) {
             malformed(sink, RULE, reason(e));
@@ -223,7 +227,7 @@ public final class JsonLinesReader implements RecordReader {
             if (token == JsonToken.START_OBJECT) {
                 record.finish(lineNumber, sink, line.array(), start, length);
             } else {
-                String what = "each row must be an object {…}; this is " + JsonRecordDecoder.called(token);
+                Message what = Message.of("json.row-no-object").with("found", JsonRecordDecoder.called(token));
                 sink.malformed(lineNumber, RULE, what, line.array(), start, length);
             }
         } catch (IOException e) {
@@ -232,13 +236,16 @@ public final class JsonLinesReader implements RecordReader {
         }
     }
 
-    private static String reason(IOException problem) {
+    private static Message reason(IOException problem) {
         return problem instanceof JacksonException e
-                ? "column " + JsonErrorMessage.column(e) + ": " + JsonErrorMessage.text(e)
-                : "the line can't be read as JSON: " + UntrustedText.line(String.valueOf(problem.getMessage()), 200);
+                ? Message.of("json.line-syntax")
+                        .with("column", JsonErrorMessage.column(e))
+                        .with("error", JsonErrorMessage.text(e))
+                : Message.of("json.line-unreadable")
+                        .with("error", UntrustedText.line(String.valueOf(problem.getMessage()), 200));
     }
 
-    private void malformed(RecordSink sink, String rule, String reason) {
+    private void malformed(RecordSink sink, String rule, Message reason) {
         int kept = rule.equals(RecordLimits.TOO_LONG) ? RecordLimits.EXCERPT : Integer.MAX_VALUE;
         sink.malformed(lineNumber, rule, reason, line.array(), 0, Math.min(kept, line.length()));
     }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import io.landfall.contract.message.Message;
 import io.landfall.format.record.RecordBuilder;
 import io.landfall.format.record.RecordLimits;
 import java.io.IOException;
@@ -75,15 +76,15 @@ public final class JsonRecordDecoder {
     }
 
     /** Name of a token in messages. */
-    public static String called(JsonToken token) {
+    public static Message called(JsonToken token) {
         return switch (token) {
-            case START_OBJECT, END_OBJECT, FIELD_NAME -> "an object";
-            case START_ARRAY, END_ARRAY -> "an array";
-            case VALUE_STRING -> "a string";
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> "a number";
-            case VALUE_TRUE, VALUE_FALSE -> "a boolean";
-            case VALUE_NULL -> "null";
-            case VALUE_EMBEDDED_OBJECT, NOT_AVAILABLE -> "something else";
+            case START_OBJECT, END_OBJECT, FIELD_NAME -> Message.of("json.found.object");
+            case START_ARRAY, END_ARRAY -> Message.of("json.found.array");
+            case VALUE_STRING -> Message.of("json.found.string");
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> Message.of("json.found.number");
+            case VALUE_TRUE, VALUE_FALSE -> Message.of("json.found.boolean");
+            case VALUE_NULL -> Message.of("json.found.null");
+            case VALUE_EMBEDDED_OBJECT, NOT_AVAILABLE -> Message.of("json.found.other");
         };
     }
 }

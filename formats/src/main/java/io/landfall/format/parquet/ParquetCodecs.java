@@ -2,6 +2,7 @@ package io.landfall.format.parquet;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import io.airlift.compress.lz4.Lz4Decompressor;
+import io.landfall.contract.message.Message;
 import io.landfall.format.record.RecordLimits;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.ByteArrayInputStream;
@@ -56,8 +57,7 @@ final class ParquetCodecs implements CompressionCodecFactory {
     /** Explains why a codec is not supported. */
     static UnreadableFileException refusal(CompressionCodecName name) {
         return new UnreadableFileException(
-                "unsupported",
-                "the Parquet file is packed by " + name + "; write it with zstd, snappy, gzip, lz4_raw or unpacked");
+                "unsupported", Message.of("parquet.codec").with("codec", name));
     }
 
     private static void snappy(byte[] packed, byte[] unpacked) throws IOException {
@@ -111,8 +111,9 @@ final class ParquetCodecs implements CompressionCodecFactory {
             if (size < 0 || size > MAX_PAGE) {
                 throw new UnreadableFileException(
                         RecordLimits.TOO_LONG,
-                        "the Parquet file has a page of " + Integer.toUnsignedString(size) + " bytes; at most "
-                                + MAX_PAGE + " are read: write it with smaller pages");
+                        Message.of("parquet.long-page")
+                                .with("bytes", Integer.toUnsignedLong(size))
+                                .with("max", MAX_PAGE));
             }
             byte[] unpacked = new byte[size];
             codec.unpack(packed, unpacked);

@@ -1,5 +1,6 @@
 package io.landfall.format.parquet;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.SourceChannel;
 import io.landfall.format.source.UnreadableFileException;
@@ -56,14 +57,12 @@ final class ParquetFooterCheck {
 
     private static UnreadableFileException noParquet(byte[] head) {
         return new String(head, StandardCharsets.US_ASCII).equals("PAR1")
-                ? new UnreadableFileException(
-                        "truncated", "the Parquet file has no footer, so that it was cut; send it again")
-                : new UnreadableFileException(
-                        "corrupt", "the file is no Parquet; it must begin and end with PAR1: send it again");
+                ? new UnreadableFileException("truncated", Message.of("parquet.cut"))
+                : new UnreadableFileException("corrupt", Message.of("parquet.other-format"));
     }
 
     private static UnreadableFileException encrypted() {
-        return new UnreadableFileException("encrypted", "the Parquet file is encrypted; write it without encryption");
+        return new UnreadableFileException("encrypted", Message.of("parquet.encrypted"));
     }
 
     private void struct(int depth) throws IOException {

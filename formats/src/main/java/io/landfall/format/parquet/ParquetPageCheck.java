@@ -1,5 +1,6 @@
 package io.landfall.format.parquet;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -66,8 +67,7 @@ final class ParquetPageCheck {
         }
         if (encoding != Encoding.RLE) {
             throw new UnreadableFileException(
-                    "unsupported",
-                    "the Parquet file has levels encoded as " + encoding + ", as none is written any more");
+                    "unsupported", Message.of("parquet.level-encoding").with("encoding", encoding));
         }
         runs(counted(bytes), BytesUtils.getWidthFromMaxInt(most));
     }
@@ -99,7 +99,8 @@ final class ParquetPageCheck {
             }
             case PLAIN, BYTE_STREAM_SPLIT -> {} // these encodings allocate nothing in advance
             case BIT_PACKED ->
-                throw new UnreadableFileException("unsupported", "the Parquet file has values encoded as " + encoding);
+                throw new UnreadableFileException(
+                        "unsupported", Message.of("parquet.value-encoding").with("encoding", encoding));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.landfall.format.parquet;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
 import io.landfall.format.record.RecordBuilder;
 import io.landfall.format.record.RecordLimits;
 import io.landfall.format.record.RecordReader;
@@ -88,7 +89,7 @@ public final class ParquetReader implements RecordReader {
     }
 
     private static IOException classified(Throwable failure) {
-        return DecoderFailures.classify(failure, "the Parquet file", "send it again, or export it again");
+        return DecoderFailures.classify(failure, Message.of("parquet.file"), Message.of("format.export-again"));
     }
 
     private static void checkDepth(GroupType type, int depth) throws IOException {
@@ -197,8 +198,7 @@ public final class ParquetReader implements RecordReader {
         if (bytes > MAX_ROW_GROUP) {
             throw new UnreadableFileException(
                     RecordLimits.TOO_LONG,
-                    "the Parquet file has a row group of " + bytes + " bytes; at most " + MAX_ROW_GROUP
-                            + " are read at once: write it with smaller row groups");
+                    Message.of("parquet.long-row-group").with("bytes", bytes).with("max", MAX_ROW_GROUP));
         }
         for (ColumnChunkMetaData chunk : metadata.getColumns()) {
             if (wanted.containsField(chunk.getPath().toArray()[0])) {

@@ -2,6 +2,7 @@ package io.landfall.format.record;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
 import io.landfall.format.record.FieldPaths.Node;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -36,7 +37,7 @@ public final class RecordBuilder {
     private Optional<Node> here = Optional.empty();
     private String hereName = "";
     private int captures;
-    private String tooLong = "";
+    private Optional<Message> tooLong = Optional.empty();
 
     /**
      * Creates a builder for a contract's columns.
@@ -78,7 +79,7 @@ public final class RecordBuilder {
         here = Optional.empty();
         hereName = "";
         captures = 0;
-        tooLong = "";
+        tooLong = Optional.empty();
     }
 
     public void startObject() {
@@ -237,8 +238,8 @@ public final class RecordBuilder {
     }
 
     /** Sends the record to quarantine because it is too long. */
-    public void tooLong(String reason) {
-        tooLong = tooLong.isEmpty() ? reason : tooLong;
+    public void tooLong(Message reason) {
+        tooLong = tooLong.isEmpty() ? Optional.of(reason) : tooLong;
     }
 
     private boolean writesJson() {
@@ -297,9 +298,9 @@ public final class RecordBuilder {
         if (values.isOverflown() || json.bytes().isOverflown()) {
             tooLong(RecordLimits.recordTooLong());
         }
-        if (!tooLong.isEmpty()) {
+        if (tooLong.isPresent()) {
             int excerpt = Math.min(length, RecordLimits.EXCERPT);
-            sink.malformed(line, RecordLimits.TOO_LONG, tooLong, raw, offset, excerpt);
+            sink.malformed(line, RecordLimits.TOO_LONG, tooLong.get(), raw, offset, excerpt);
             return;
         }
         sink.begin(line);

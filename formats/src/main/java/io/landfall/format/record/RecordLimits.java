@@ -1,5 +1,6 @@
 package io.landfall.format.record;
 
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 
 /** Size limits of records. Larger records go to quarantine; if the format can't skip them, the file fails. */
@@ -21,12 +22,13 @@ public final class RecordLimits {
 
     private RecordLimits() {}
 
-    public static String valueTooLong(String field) {
-        return "the value of '" + UntrustedText.line(field, 100) + "' is longer than " + (VALUE >> 20)
-                + " MB; a value must be shorter";
+    public static Message valueTooLong(String field) {
+        return Message.of("row.long-value")
+                .with("column", UntrustedText.line(field, 100))
+                .with("megabytes", VALUE >> 20);
     }
 
-    public static String recordTooLong() {
-        return "the record is longer than " + (RECORD >> 20) + " MB; split it into several";
+    public static Message recordTooLong() {
+        return Message.of("row.long-record").with("megabytes", RECORD >> 20);
     }
 }

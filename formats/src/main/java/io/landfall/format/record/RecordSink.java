@@ -1,5 +1,7 @@
 package io.landfall.format.record;
 
+import io.landfall.contract.message.Message;
+
 /**
  * Receives the records of a {@link RecordReader}: for each readable record {@link #begin}, {@link #value} for each
  * field with a value, and {@link #end}; for each unreadable record {@link #malformed}.
@@ -33,5 +35,5 @@ public interface RecordSink {
      * @param reason what is wrong and how to correct it, for people
      * @param raw its raw text in UTF-8
      */
-    void malformed(long line, String rule, String reason, byte[] raw, int offset, int length);
+    void malformed(long line, String rule, Message reason, byte[] raw, int offset, int length);
 }

@@ -1,5 +1,7 @@
 package io.landfall.format.source;
 
+import io.landfall.contract.message.Message;
+
 /**
  * Limits of decompression, against archive bombs: a few kilobytes can expand to petabytes. Nested archives are always
  * rejected.
@@ -35,13 +37,11 @@ public record ContentLimits(
     public void check(long decoded, long original) throws UnreadableFileException {
         if (decoded > totalBytes) {
             throw new UnreadableFileException(
-                    "expansion", "it unpacks to more than " + totalBytes + " bytes; split it into smaller files");
+                    "expansion", Message.of("zip.too-long").with("bytes", totalBytes));
         }
         if (decoded > freeBytes && decoded / expansion > original) {
             throw new UnreadableFileException(
-                    "expansion",
-                    "its " + original + " bytes unpack to more than " + expansion
-                            + " times as many, like an archive bomb; send the data unpacked");
+                    "expansion", Message.of("zip.bomb").with("bytes", original).with("factor", expansion));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.format.source;
 
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.source.SourceChannel.SourceException;
 import java.io.EOFException;
@@ -20,7 +21,7 @@ public final class DecoderFailures {
      * @param advice what the sender should do
      * @return the file system's own exception if it failed, else an {@link UnreadableFileException}
      */
-    public static IOException classify(Throwable failure, String what, String advice) {
+    public static IOException classify(Throwable failure, Message what, Message advice) {
         Throwable each = failure;
         for (int i = 0; each != null && i < MAX_CAUSES; i++) {
             if (each instanceof SourceException source) {
@@ -35,8 +36,14 @@ public final class DecoderFailures {
         }
         boolean cut = failure instanceof EOFException || failure.getCause() instanceof EOFException;
         UnreadableFileException unreadable = cut
-                ? new UnreadableFileException("truncated", what + " ends in the middle; " + advice)
-                : new UnreadableFileException("corrupt", what + " is damaged" + detail(failure) + "; " + advice);
+                ? new UnreadableFileException(
+                        "truncated", Message.of("format.cut").with("what", what).with("advice", advice))
+                : new UnreadableFileException(
+                        "corrupt",
+                        Message.of("format.damaged")
+                                .with("what", what)
+                                .with("detail", detail(failure))
+                                .with("advice", advice));
         unreadable.initCause(failure);
         return unreadable;
     }

@@ -1,5 +1,6 @@
 package io.landfall.format.source;
 
+import io.landfall.contract.message.Message;
 import java.io.IOException;
 
 /**
@@ -13,6 +14,7 @@ public final class UnreadableFileException extends IOException {
     public static final String ALTERED = "raw-copy-altered";
 
     private final String reason;
+    private final Message coded;
 
     /**
      * Creates the exception.
@@ -20,8 +22,9 @@ public final class UnreadableFileException extends IOException {
      * @param reason error code, {@code [a-z][a-z0-9-]*}
      * @param explanation message for the file's sender: where, what is wrong, how to correct it
      */
-    public UnreadableFileException(String reason, String explanation) {
-        super(explanation);
+    public UnreadableFileException(String reason, Message explanation) {
+        super(explanation.english());
+        this.coded = explanation;
         this.reason = reason;
     }
 
@@ -31,6 +34,11 @@ public final class UnreadableFileException extends IOException {
     }
 
     /** The message for the file's sender. */
+    public Message coded() {
+        return coded;
+    }
+
+    /** The message in English. */
     public String explanation() {
         return String.valueOf(getMessage());
     }

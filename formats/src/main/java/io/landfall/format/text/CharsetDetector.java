@@ -1,5 +1,6 @@
 package io.landfall.format.text;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.record.BoundedBytes;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
@@ -68,9 +69,7 @@ final class CharsetDetector {
         }
         if (utf8.isMostlyUtf8()) {
             throw new UnreadableFileException(
-                    "charset-unsure",
-                    "the text looks like UTF-8, but byte " + utf8.firstBadByte()
-                            + " doesn't belong there; save it as UTF-8 again, or declare landfall.csv: charset");
+                    "charset-unsure", Message.of("text.almost-utf8").with("byte", utf8.firstBadByte()));
         }
         Collection<String> proven = proven(expectedWords);
         if (proven.size() == 1) {
@@ -107,10 +106,7 @@ final class CharsetDetector {
         if (even && zeros[1] == 0 && isPlausible(StandardCharsets.UTF_16BE)) {
             return "UTF-16BE";
         }
-        throw new UnreadableFileException(
-                "charset-unsure",
-                "the text holds zero bytes, and not as UTF-16 does; it may be no text at all: save it as UTF-8, or"
-                        + " declare landfall.csv: charset");
+        throw new UnreadableFileException("charset-unsure", Message.of("text.zero-bytes"));
     }
 
     /** Whether the start looks like a table in a European alphabet. Single zero bytes alone don't prove UTF-16. */
@@ -160,8 +156,6 @@ final class CharsetDetector {
 
     private static UnreadableFileException unsure(List<String> possible) {
         return new UnreadableFileException(
-                "charset-unsure",
-                "it is uncertain whether the text is written in " + String.join(" or ", possible)
-                        + "; declare landfall.csv: charset in the contract, or save it as UTF-8");
+                "charset-unsure", Message.of("text.charset-unsure").with("charsets", possible));
     }
 }

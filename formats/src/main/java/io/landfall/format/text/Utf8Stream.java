@@ -1,5 +1,6 @@
 package io.landfall.format.text;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -108,8 +109,9 @@ public final class Utf8Stream extends InputStream {
     private UnreadableFileException malformed() {
         return new UnreadableFileException(
                 "charset",
-                "byte " + (before + in.position() + 1) + " can't be read as " + charset
-                        + "; save the file in it, or declare the charset that it has");
+                Message.of("text.charset")
+                        .with("byte", before + in.position() + 1)
+                        .with("charset", charset));
     }
 
     @Override

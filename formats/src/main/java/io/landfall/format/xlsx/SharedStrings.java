@@ -1,5 +1,6 @@
 package io.landfall.format.xlsx;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.record.RecordLimits;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
@@ -65,8 +66,7 @@ final class SharedStrings {
 
     private static UnreadableFileException tooLong() {
         return new UnreadableFileException(
-                RecordLimits.TOO_LONG,
-                "the workbook has a cell of more than " + MASK + " characters; Excel permits 32767");
+                RecordLimits.TOO_LONG, Message.of("xlsx.long-text").with("max", MASK));
     }
 
     private static void skip(XmlPartReader xml, String element) throws IOException {
@@ -106,8 +106,9 @@ final class SharedStrings {
         if (count == MAX_COUNT || bytes > MAX_BYTES) {
             throw new UnreadableFileException(
                     RecordLimits.TOO_LONG,
-                    "the workbook's texts are longer than " + (MAX_BYTES >> 20) + " MB together, or more than "
-                            + MAX_COUNT + "; save the sheet as CSV, or split it");
+                    Message.of("xlsx.many-texts")
+                            .with("megabytes", MAX_BYTES >> 20)
+                            .with("max", MAX_COUNT));
         }
         if (blocks.isEmpty() || utf8.length > BLOCK - used) {
             blocks.add(new byte[BLOCK]);

@@ -1,5 +1,6 @@
 package io.landfall.format.xlsx;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.record.RecordLimits;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.xlsx.CellFormats.Shown;
@@ -105,7 +106,7 @@ final class SheetRows implements Closeable {
     private UnreadableFileException tooLong() {
         return new UnreadableFileException(
                 RecordLimits.TOO_LONG,
-                "row " + row + " has a cell of more than " + MAX_CELL + " characters; Excel permits 32767");
+                Message.of("xlsx.long-cell").with("row", row).with("max", MAX_CELL));
     }
 
     private void take(int column, String type, String value, int style) throws IOException {

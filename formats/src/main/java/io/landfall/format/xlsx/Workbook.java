@@ -1,5 +1,6 @@
 package io.landfall.format.xlsx;
 
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.container.Container;
 import io.landfall.format.container.FileSignature;
@@ -25,7 +26,7 @@ final class Workbook {
     private static final String MAIN_PART = "/officeDocument";
     private static final String SHEET_PART = "/worksheet";
     private static final int MAX_SHEETS = 10_000;
-    private static final String ADVICE = "open it in a spreadsheet program and save it again";
+    private static final Message ADVICE = Message.of("xlsx.save-again");
 
     private final Original original;
     private final ContentLimits limits;
@@ -54,8 +55,7 @@ final class Workbook {
                 throw FileSignature.refusal(head, length);
             }
             if (kind != Container.Kind.ZIP) {
-                throw new UnreadableFileException(
-                        "corrupt", "the file is no .xlsx workbook; save it as one, or declare its landfall.format");
+                throw new UnreadableFileException("corrupt", Message.of("xlsx.other-format"));
             }
             for (Member member : ZipDirectory.read(channel, limits)) {
                 workbook.parts.putIfAbsent(member.name().toLowerCase(Locale.ROOT), member);
@@ -68,7 +68,7 @@ final class Workbook {
     }
 
     static IOException classified(Throwable failure) {
-        return DecoderFailures.classify(failure, "the workbook", ADVICE);
+        return DecoderFailures.classify(failure, Message.of("xlsx.file"), ADVICE);
     }
 
     private void readSheets() throws IOException {
@@ -155,7 +155,7 @@ final class Workbook {
      */
     XmlPartReader sheet(Optional<String> wanted) throws IOException {
         if (sheets.isEmpty()) {
-            throw new UnreadableFileException("no-sheet", "the workbook has no sheet; save one with the rows");
+            throw new UnreadableFileException("no-sheet", Message.of("xlsx.no-sheets"));
         }
         return open(chosen(wanted).part());
     }
@@ -173,9 +173,10 @@ final class Workbook {
         }
         throw new UnreadableFileException(
                 "no-sheet",
-                "the workbook has no sheet '" + name + "', which the contract names; it has "
-                        + String.join(
-                                ", ",
+                Message.of("xlsx.no-sheet")
+                        .with("sheet", name)
+                        .with(
+                                "sheets",
                                 sheets.stream()
                                         .limit(20)
                                         .map(sheet -> "'" + UntrustedText.line(sheet.name(), 60) + "'")
@@ -195,8 +196,9 @@ final class Workbook {
         if (member == null) {
             throw new UnreadableFileException(
                     "corrupt",
-                    "the workbook lacks its part '" + UntrustedText.line(part, 100)
-                            + "', so that it may not be a workbook; " + ADVICE);
+                    Message.of("xlsx.lacks-part")
+                            .with("part", UntrustedText.line(part, 100))
+                            .with("advice", ADVICE));
         }
         SourceChannel channel = SourceChannel.open(original);
         try {

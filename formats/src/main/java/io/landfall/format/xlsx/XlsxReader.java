@@ -3,6 +3,7 @@ package io.landfall.format.xlsx;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect.HeaderLayout;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
 import io.landfall.format.record.RecordBuilder;
 import io.landfall.format.record.RecordLimits;
 import io.landfall.format.record.RecordReader;
@@ -94,9 +95,7 @@ public final class XlsxReader implements RecordReader {
         if (columns.size() > 1) {
             throw new UnreadableFileException(
                     "duplicate-column",
-                    "the header names the column '" + name + "' " + columns.size()
-                            + " times, so that the column is ambiguous; rename one of them, or let the"
-                            + " contract give its landfall.position");
+                    Message.of("xlsx.duplicate-column").with("column", name).with("times", columns.size()));
         }
         columns.forEach(column -> fieldOfColumn.putIfAbsent(column, field));
     }

@@ -1,5 +1,6 @@
 package io.landfall.format.xlsx;
 
+import io.landfall.contract.message.Message;
 import io.landfall.format.record.RecordLimits;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
@@ -56,7 +57,7 @@ final class XmlSizeGuard extends InputStream {
         length++;
         if (length > LONGEST) {
             throw new UnreadableFileException(
-                    RecordLimits.TOO_LONG, "the workbook's XML has a tag of more than " + LONGEST + " bytes");
+                    RecordLimits.TOO_LONG, Message.of("xlsx.long-tag").with("bytes", LONGEST));
         }
         switch (state) {
             case TEXT -> go(State.OPENED);
@@ -94,8 +95,7 @@ final class XmlSizeGuard extends InputStream {
         } else if (each == '[') {
             state = State.SECTION;
         } else {
-            throw new UnreadableFileException(
-                    "corrupt", "the workbook's XML declares a document type, which no workbook does; save it again");
+            throw new UnreadableFileException("corrupt", Message.of("xlsx.doctype"));
         }
     }
 
