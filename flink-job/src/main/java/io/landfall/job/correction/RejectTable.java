@@ -21,6 +21,7 @@ final class RejectTable {
     static final String FILE = "_file";
     static final String GENERATION = "_generation";
     static final String ROW = "_row";
+    static final String LINE = "_line";
     private static final String THIS_FOLDER = "./";
     private static final List<String> ABOUT = List.of(FILE, GENERATION, ROW, "_column", "_value", "_reason");
 
@@ -31,8 +32,9 @@ final class RejectTable {
      *
      * @param cells its texts
      * @param faulty places of the faulty ones
+     * @param lineInFile where the rejected row begins
      */
-    record Line(List<String> cells, Set<Integer> faulty) {}
+    record Line(List<String> cells, Set<Integer> faulty, long lineInFile) {}
 
     /** A file's name that is no formula. With an apostrophe, it could be the name of another file. */
     static String escapeFileName(String name) {
@@ -68,6 +70,6 @@ final class RejectTable {
                 faulty.add(ABOUT.size() + column);
             }
         }
-        return new Line(cells, faulty);
+        return new Line(cells, faulty, reject.why().line());
     }
 }

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.dhatim.fastexcel.Workbook;
@@ -21,9 +22,9 @@ final class WorkbookTable implements AutoCloseable {
     private static final int LONGEST_CELL = 32_767;
     private static final int FLUSHED_AT = 1_000;
 
-    /** XML can't hold other control characters, changes line ends, and Excel gives texts like _x000D_ a meaning. */
-    private static final Pattern CHANGED_BY_EXCEL =
-            Pattern.compile("[\\x00-\\x08\\x0B-\\x1F\\uFFFE\\uFFFF]|_x[0-9A-Fa-f]{4}_");
+    /** XML can't hold most control characters and changes CR. Workbooks write them as _x000D_, so such a text is escaped, too. */
+    private static final Pattern ESCAPED =
+            Pattern.compile("[\\x00-\\x08\\x0B-\\x1F\\uFFFE\\uFFFF]|_(?=x[0-9A-Fa-f]{4})");
 
     private final OutputStream out;
     private final Workbook workbook;
@@ -31,7 +32,9 @@ final class WorkbookTable implements AutoCloseable {
     private int rows;
     private long leftOut;
 
-    WorkbookTable(Path file, String title, List<String> header) throws IOException {
+    WorkbookTable(Path file, String title, List<String> columns) throws IOException {
+        List<String> header = new ArrayList<>(columns);
+        header.add(RejectTable.LINE); // last, so that all other columns are where they are in the CSV
         out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         workbook = new Workbook(out, "Landfall", "1.0");
         sheet = workbook.newWorksheet(title.substring(0, Math.min(31, title.length())));
@@ -47,25 +50,23 @@ final class WorkbookTable implements AutoCloseable {
         }
     }
 
-    /** Writes a line, unless a workbook would change one of its texts. */
+    /** Writes a line, unless the sheet is full or a text is too long for a cell. */
     void write(Line line) {
-        boolean fits = rows < MOST_ROWS
-                && line.cells().stream()
-                        .noneMatch(cell -> cell.length() > LONGEST_CELL
-                                || CHANGED_BY_EXCEL.matcher(cell).find());
+        boolean fits = rows < MOST_ROWS && line.cells().stream().noneMatch(cell -> cell.length() > LONGEST_CELL);
         if (!fits) {
             leftOut++;
             return;
         }
         rows++;
         for (int column = 0; column < line.cells().size(); column++) {
-            sheet.value(rows, column, line.cells().get(column));
+            sheet.value(rows, column, escaped(line.cells().get(column)));
             if (line.faulty().contains(column)) {
                 sheet.style(rows, column).format("@").fillColor(FAULT).set();
             } else {
                 sheet.style(rows, column).format("@").set();
             }
         }
+        sheet.value(rows, line.cells().size(), String.valueOf(line.lineInFile()));
         if (rows % FLUSHED_AT == 0) {
             try {
                 sheet.flush();
@@ -73,6 +74,11 @@ final class WorkbookTable implements AutoCloseable {
                 throw new UncheckedIOException(e);
             }
         }
+    }
+
+    private static String escaped(String text) {
+        return ESCAPED.matcher(text)
+                .replaceAll(found -> "_x%04X_".formatted((int) found.group().charAt(0)));
     }
 
     /** Lines that were not written. */
