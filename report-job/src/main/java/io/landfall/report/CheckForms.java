@@ -10,24 +10,22 @@ import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.form.InvalidFormException;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
+import io.landfall.report.FormTrial.Findings;
+import io.landfall.report.font.Typeface;
 import io.landfall.report.form.ReportRefusedException;
-import io.landfall.report.query.Extent;
-import io.landfall.report.query.FormQueries;
-import io.landfall.report.query.ReportSource;
 import io.landfall.report.spark.SharedSparkSession;
-import io.landfall.report.template.TemplateCheck;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,7 +37,8 @@ import picocli.CommandLine.Spec;
         name = "check",
         mixinStandardHelpOptions = true,
         description =
-                "Finds the mistakes of report forms: in form.yaml, in queries and in templates. Needs no running system.")
+                "Finds the mistakes of report forms: in form.yaml, in queries and in templates. Runs the queries on"
+                        + " made-up rows, and needs no running system.")
 final class CheckForms implements Callable<Integer> {
     /** What a contract says that declares no report. */
     static final ReportBinding NONE =
@@ -53,6 +52,7 @@ final class CheckForms implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        Typeface.install();
         Settings settings = Settings.of(System.getenv());
         Path forms = settings.path(Setting.REPORTS);
         List<String> wanted = names.isEmpty()
@@ -63,7 +63,10 @@ final class CheckForms implements Callable<Integer> {
         int mistakes = 0;
         try (SharedSparkSession spark = new SharedSparkSession("local[2]", 0)) {
             for (String name : wanted) {
-                Set<String> problems = problems(spark, forms, name, settings.path(Setting.DATASETS));
+                Set<String> warnings = new LinkedHashSet<>();
+                Set<String> problems = problems(spark, forms, name, settings.path(Setting.DATASETS), warnings::add);
+                warnings.forEach(
+                        warning -> say("warning: fails on made-up rows; try yours with report preview: " + warning));
                 problems.forEach(this::say);
                 say(name + ": " + (problems.isEmpty() ? "no mistake" : problems.size() + " to correct"));
                 mistakes += problems.size();
@@ -73,7 +76,9 @@ final class CheckForms implements Callable<Integer> {
     }
 
     /** What is wrong with a form, for each dataset that uses it. */
-    static Set<String> problems(SharedSparkSession spark, Path forms, String name, Path datasets) throws IOException {
+    static Set<String> problems(
+            SharedSparkSession spark, Path forms, String name, Path datasets, Consumer<String> warnings)
+            throws IOException {
         Set<String> problems = new LinkedHashSet<>();
         try {
             FormFolder form = FormFolder.read(forms, name);
@@ -84,20 +89,21 @@ final class CheckForms implements Callable<Integer> {
                                     || report.period().filter(name::equals).isPresent())
                             .isPresent())
                     .toList();
+            List<Findings> found = new ArrayList<>();
             if (!users.isEmpty()) {
                 for (DatasetContract contract : users) {
-                    problems.addAll(problems(spark, form, contract));
+                    found.add(new FormTrial(spark.session(), form, contract, declared(form, contract)).run());
                 }
             } else if (form.file().columns().values().stream().noneMatch(Role::required)) {
-                // Any dataset may have the form; the one that it fits best will do.
-                List<List<String>> all = new ArrayList<>();
-                for (DatasetContract contract : contracts) {
-                    all.add(problems(spark, form, contract));
-                }
-                all.stream().min(Comparator.comparingInt(List::size)).ifPresent(problems::addAll);
-            } else {
+                bestFit(spark, form, contracts).ifPresent(found::add);
+            }
+            if (found.isEmpty()) {
                 problems.add(name + ": no contract in " + datasets
                         + " names this form, so only form.yaml was checked; name it there under landfall.report");
+            }
+            for (Findings findings : found) {
+                problems.addAll(findings.mistakes());
+                findings.warnings().forEach(warnings);
             }
         } catch (InvalidFormException | InvalidContractException | ReportRefusedException e) {
             problems.add(String.valueOf(e.getMessage()));
@@ -105,32 +111,41 @@ final class CheckForms implements Callable<Integer> {
         return problems;
     }
 
-    private static List<String> problems(SharedSparkSession spark, FormFolder form, DatasetContract contract)
-            throws IOException {
+    /** Any dataset may have the form; the one that it fits best will do. */
+    private static Optional<Findings> bestFit(
+            SharedSparkSession spark, FormFolder form, List<DatasetContract> contracts) throws IOException {
+        List<FormTrial> trials = contracts.stream()
+                .map(contract -> new FormTrial(spark.session(), form, contract, guessed(form, contract)))
+                .sorted(Comparator.comparingInt(FormTrial::boundColumns).reversed())
+                .toList();
+        List<Findings> found = new ArrayList<>();
+        for (FormTrial trial : trials) {
+            Findings findings = trial.run();
+            if (findings.fitsDataset()) {
+                return Optional.of(findings);
+            }
+            found.add(findings);
+        }
+        return found.stream()
+                .min(Comparator.comparingInt(findings -> findings.mistakes().size()));
+    }
+
+    private static ReportBinding declared(FormFolder form, DatasetContract contract) {
         ReportBinding declared = contract.report().orElse(NONE);
-        ReportBinding binding = declared.form().equals(form.name()) ? declared : FormCheck.known(form, declared);
-        ReportSource source = new ReportSource(form, contract, binding, List.of(), Extent.ALL, "en");
-        FormQueries queries = new FormQueries(spark.session(), new org.apache.hadoop.fs.Path("/"), source);
-        List<String> problems = new ArrayList<>();
-        for (String query : form.queries().keySet()) {
-            try {
-                queries.view(query);
-            } catch (ReportRefusedException e) {
-                problems.add(String.valueOf(e.getMessage()));
-            }
-        }
-        if (problems.isEmpty()) { // or each would be named again for each place that needs the query
-            try (Stream<Path> files = Files.list(form.folder())) {
-                for (Path template : files.filter(file -> file.toString().endsWith(".docx"))
-                        .filter(file -> !FormFolder.isTemporary(file))
-                        .sorted()
-                        .toList()) {
-                    problems.addAll(TemplateCheck.problems(
-                            template, query -> List.of(queries.view(query).columns()), queries::chart));
-                }
-            }
-        }
-        return problems;
+        return declared.form().equals(form.name()) ? declared : FormCheck.known(form, declared);
+    }
+
+    /** Gives each column of the form one of the contract, so that its queries see values. */
+    private static ReportBinding guessed(FormFolder form, DatasetContract contract) {
+        ReportBinding declared = declared(form, contract);
+        Map<String, String> columns = new HashMap<>(declared.columns());
+        form.file()
+                .columns()
+                .forEach((name, role) -> contract.columns().stream()
+                        .filter(column -> FormCheck.fits(role.type(), column.type()))
+                        .findFirst()
+                        .ifPresent(column -> columns.putIfAbsent(name, column.name())));
+        return new ReportBinding(form.name(), columns, declared.options(), ReportBinding.When.ASKED, Optional.empty());
     }
 
     private void say(String line) {

@@ -10,6 +10,7 @@ import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.form.InvalidFormException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
 import io.landfall.report.ReportOutcome.Ready;
 import io.landfall.report.ReportOutcome.Refused;
 import io.landfall.report.ReportOutcome.Superseded;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
@@ -222,7 +224,7 @@ public final class ReportJob implements AutoCloseable {
             return publish(request, reportId, ending, source, new FormQueries(session, rootPath, source));
         } catch (Exception e) { // Spark also throws undeclared checked exceptions
             time.explain(e);
-            new SealedParts(rootPath, source.sealed()).explain(e);
+            new SealedParts(rootPath, source.contenders().files()).explain(e);
             throw e;
         }
     }
@@ -233,8 +235,10 @@ public final class ReportJob implements AutoCloseable {
         ResultTable about = queries.result("report");
         if (!(about.value(0, "from_day") instanceof LocalDate from)
                 || !(about.value(0, "to_day") instanceof LocalDate to)) {
+            String omitted = queries.remarks().stream().map(Message::english).collect(Collectors.joining(" "));
             throw new ReportRefusedException("there are no rows in " + request.scope()
-                    + "; check whether its files were sealed, or request another period");
+                    + "; check whether its files were sealed, or request another period"
+                    + (omitted.isEmpty() ? "" : ". " + omitted));
         }
         String dataset = request.dataset();
         String baseName = dataset + "_" + from + "_" + to + "_" + ending;

@@ -10,12 +10,6 @@ import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormFolder;
-import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.layout.UnitRef;
-import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.contract.ledger.Part;
-import io.landfall.contract.ledger.RangeResult;
-import io.landfall.contract.ledger.RowCounts;
 import io.landfall.report.query.Extent;
 import io.landfall.report.query.FormQueries;
 import io.landfall.report.query.ReportSource;
@@ -29,10 +23,8 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
-import org.apache.spark.sql.SaveMode;
 import org.apache.spark.sql.SparkSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,8 +33,6 @@ import org.slf4j.LoggerFactory;
 final class WarmUpReport {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUpReport.class);
     private static final String FORM = "recording-summary";
-    private static final String PART = "curated/warm-up";
-    private static final FileRef FILE = new FileRef("warm-up", "0".repeat(16), 1, "warm-up.csv");
 
     private final SharedSparkSession spark;
     private final URI root;
@@ -65,7 +55,7 @@ final class WarmUpReport {
                     : new Path(new Path(root), ".report-warm-up");
             FileSystem files = folder.getFileSystem(session.sparkContext().hadoopConfiguration());
             try {
-                make(form, session, folder, files);
+                make(form, session, folder);
             } finally {
                 files.delete(folder, true);
             }
@@ -74,7 +64,7 @@ final class WarmUpReport {
         }
     }
 
-    private static void make(FormFolder form, SparkSession session, Path folder, FileSystem files) throws IOException {
+    private static void make(FormFolder form, SparkSession session, Path folder) throws IOException {
         ReportBinding binding = new ReportBinding(
                 form.name(),
                 Map.of("time", "time", "phase", "phase", "speed", "speed", "height", "speed"),
@@ -97,39 +87,13 @@ final class WarmUpReport {
                 FileRules.NONE,
                 List.of(),
                 Optional.of(binding));
-        ReportSource source =
-                new ReportSource(form, contract, binding, List.of(sealed(session, folder, files)), Extent.ALL, "en");
+        ReportSource source = new ReportSource(
+                form, contract, binding, List.of(SampleFile.write(session, folder, contract)), Extent.ALL, "en");
         FormQueries queries = new FormQueries(session, folder, source);
         try (WordReport report = WordReport.of(source, queries)) {
             report.write(OutputStream.nullOutputStream());
             WorkbookReport.write(report.title(), report.outline(), OutputStream.nullOutputStream());
         }
-    }
-
-    /** Writes a few rows as if they had been sealed. */
-    private static LedgerEntry sealed(SparkSession session, Path folder, FileSystem files) throws IOException {
-        Path target = new Path(folder, PART);
-        session.range(50)
-                .selectExpr(
-                        "timestamp_ntz'2026-01-01 00:00:00' + make_interval(0, 0, 0, 0, 0, 0, id) AS time",
-                        "CASE WHEN id < 25 THEN 'a' ELSE 'b' END AS phase",
-                        "id * 1.5D AS speed",
-                        "'" + FILE.fileId() + "' AS _file_id",
-                        "1 AS _generation",
-                        "id AS _row")
-                .coalesce(1)
-                .write()
-                .mode(SaveMode.Overwrite) // of a service that was killed
-                .parquet(target.toString());
-        List<Part> parts = Stream.of(files.listStatus(target))
-                .map(file -> file.getPath().getName())
-                .filter(name -> name.endsWith(".parquet"))
-                .map(name -> new Part(Part.Kind.CURATED, PART + "/" + name, 50, 1))
-                .toList();
-        RowCounts rows = new RowCounts(50, 50, 0, 0);
-        return LedgerEntry.of(UnitRef.of(FILE), FILE)
-                .ranges(List.of(new RangeResult(0, 0, 1, rows, Map.of(), parts)))
-                .build();
     }
 
     private static Column column(String name, ColumnType type) {

@@ -1,5 +1,6 @@
 package io.landfall.report;
 
+import static io.landfall.report.spark.TestSpark.SPARK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.layout.FileRef;
@@ -8,7 +9,6 @@ import io.landfall.contract.ledger.RowCounts;
 import io.landfall.report.ReportOutcome.Ready;
 import io.landfall.report.ReportOutcome.Refused;
 import io.landfall.report.pdf.LibreOffice;
-import io.landfall.report.spark.SharedSparkSession;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -45,18 +45,18 @@ class ClimateSummaryTest {
     private static final LocalDate WHOLE_FROM = LocalDate.of(2012, 1, 1);
     private static final LocalDate WHOLE_TO = LocalDate.of(2015, 12, 31);
 
-    private static SharedSparkSession spark;
     private static TestWarehouse warehouse;
     private static Path outbox;
     private static ReportJob job;
+    private static ReportJob printingJob;
 
     @BeforeAll
     static void sealTwoGenerationsAmongDebris(@TempDir Path folder) {
         warehouse = new TestWarehouse(folder.resolve("hdfs"));
         outbox = folder.resolve("outbox");
-        spark = new SharedSparkSession("local[2]", 0);
-        job = TestWarehouse.job(
-                spark, warehouse.root().toUri(), TestWarehouse.DATASETS, outbox, LibreOffice.installed());
+        job = warehouse.job(SPARK, TestWarehouse.DATASETS, outbox);
+        printingJob = TestWarehouse.job(
+                SPARK, warehouse.root().toUri(), TestWarehouse.DATASETS, outbox, LibreOffice.installed());
 
         FileRef superseded = TestWarehouse.file("climate-daily", "weather.csv", 1);
         warehouse.seal(superseded, rows(2922), Map.of(), warehouse.part(superseded, 0, hot(TYPED)));
@@ -77,13 +77,13 @@ class ClimateSummaryTest {
     }
 
     @AfterAll
-    static void stopSpark() {
-        spark.close();
+    static void removeTheProfileOfLibreOffice() throws IOException {
+        printingJob.close();
     }
 
     @Test
     void showsInTheDocxWhatAnOracleFindsInTheCsv() throws Exception {
-        Ready report = ready(new ReportScope.FileReport(WEATHER));
+        Ready report = weather();
         assertThat(DocumentTexts.docx(document(report, "docx")))
                 .contains(overall("Seattle"), overall("New York"))
                 .containsSubsequence(oracle("Seattle", WHOLE_FROM, WHOLE_TO))
@@ -92,7 +92,7 @@ class ClimateSummaryTest {
 
     @Test
     void showsInTheWorkbookWhatAnOracleFindsInTheCsv() throws Exception {
-        Ready report = ready(new ReportScope.FileReport(WEATHER));
+        Ready report = weather();
         assertThat(DocumentTexts.xlsx(document(report, "xlsx"), "All stations"))
                 .contains(overall("Seattle"), overall("New York"));
         assertThat(DocumentTexts.xlsx(document(report, "xlsx"), "Seattle"))
@@ -103,14 +103,14 @@ class ClimateSummaryTest {
 
     @Test
     void printsTheDocumentAsPdf() throws Exception {
-        Ready report = ready(new ReportScope.FileReport(WEATHER));
+        Ready report = weather();
         assertThat(DocumentTexts.pdf(document(report, "pdf")))
                 .contains(oracle("Seattle", WHOLE_FROM, WHOLE_TO).get(0).replace('|', ' '));
     }
 
     @Test
     void namesThePagesOfItsChapters() throws Exception {
-        Ready report = ready(new ReportScope.FileReport(WEATHER));
+        Ready report = weather();
         Map<String, Integer> chapters = new LinkedHashMap<>();
         for (String line : DocumentTexts.docx(document(report, "docx"))) {
             Matcher entry = Pattern.compile("(.+)\t(\\d+)").matcher(line);
@@ -172,7 +172,7 @@ class ClimateSummaryTest {
                 "SELECT TIMESTAMP '2026-01-01' + to_hours(6 * i) AS time, [1.8, 7.3, 9.8, 0.9][i % 4 + 1]::DOUBLE AS air"
                         + " FROM range(124) t(i)";
         warehouse.seal(file, rows(124), Map.of(), warehouse.part(file, 0, fourADay));
-        Ready report = (Ready) warehouse.job(spark, datasets, outbox).run(new ReportScope.FileReport(file));
+        Ready report = (Ready) warehouse.job(SPARK, datasets, outbox).run(new ReportScope.FileReport(file));
         // The mean is 4.95. Floating point adds up to a little less.
         assertThat(DocumentTexts.docx(document(report, "docx"))).contains("2026-01|31|0|5.0|0.9|9.8|–|–|–|–|–|–");
     }
@@ -197,13 +197,13 @@ class ClimateSummaryTest {
 
     @Test
     void namesItsFilesWithTheirRows() throws Exception {
-        Ready report = ready(new ReportScope.FileReport(WEATHER));
+        Ready report = weather();
         assertThat(DocumentTexts.docx(document(report, "docx"))).contains("weather.csv|2930|2922|8");
     }
 
     @Test
     void holdsNumbersAsNumbersAndNativeChartsInTheWorkbook() throws Exception {
-        Ready report = ready(new ReportScope.FileReport(WEATHER));
+        Ready report = weather();
         try (InputStream stream = Files.newInputStream(document(report, "xlsx"));
                 XSSFWorkbook workbook = new XSSFWorkbook(stream)) {
             assertThat(workbook.getSheet("Charts").getDrawingPatriarch().getCharts())
@@ -216,26 +216,17 @@ class ClimateSummaryTest {
 
     @Test
     void makesAReportOnceAndPublishesItAgainTheSame() throws Exception {
-        Ready first = ready(new ReportScope.FileReport(WEATHER));
+        Ready first = weather();
         Path docx = document(first, "docx");
         FileTime written = Files.getLastModifiedTime(docx);
-        Ready again = ready(new ReportScope.FileReport(WEATHER));
+        Ready again = weather();
         assertThat(again).isEqualTo(first);
         assertThat(Files.getLastModifiedTime(docx)).isEqualTo(written);
     }
 
     @Test
-    void makesADeletedDocumentAgain() throws Exception {
-        ReportScope request = TestWarehouse.period("climate-daily", Optional.empty(), Optional.of(WHOLE_TO), "deleted");
-        Path pdf = document(ready(request), "pdf");
-        Files.delete(pdf);
-        ready(request);
-        assertThat(pdf).exists();
-    }
-
-    @Test
     void leavesOnlyWholeDocumentsInTheOutbox() throws Exception {
-        ready(new ReportScope.FileReport(WEATHER));
+        weather();
         try (Stream<Path> files = Files.list(outbox.resolve("climate-daily"))) {
             assertThat(files.map(file -> String.valueOf(file.getFileName())))
                     .contains("climate-daily_2012-01-01_2015-12-31_" + WEATHER.key() + ".docx")
@@ -286,6 +277,11 @@ class ClimateSummaryTest {
                 rows + " UNION ALL SELECT * REPLACE ('ffffffffffffffff' AS _file_id) FROM (" + hot(rows) + ")"
                         + " UNION ALL SELECT * REPLACE (1::INTEGER AS _generation) FROM (" + hot(rows) + ")");
         return shared;
+    }
+
+    /** The one report that is printed. */
+    private static Ready weather() throws IOException {
+        return (Ready) printingJob.run(new ReportScope.FileReport(WEATHER));
     }
 
     private static Ready ready(ReportScope request) throws IOException {

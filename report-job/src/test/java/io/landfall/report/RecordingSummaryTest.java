@@ -1,12 +1,12 @@
 package io.landfall.report;
 
+import static io.landfall.report.spark.TestSpark.SPARK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.report.ReportOutcome.Ready;
-import io.landfall.report.spark.SharedSparkSession;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +30,6 @@ class RecordingSummaryTest {
             "brake_pressure_front_bar",
             "accel_longitudinal_ms2");
 
-    private static SharedSparkSession spark;
     private static TestWarehouse warehouse;
     private static Path outbox;
     private static List<String> document;
@@ -42,7 +40,6 @@ class RecordingSummaryTest {
     static void makeTheReport(@TempDir Path folder) throws Exception {
         warehouse = new TestWarehouse(folder.resolve("hdfs"));
         outbox = folder.resolve("outbox");
-        spark = new SharedSparkSession("local[2]", 0);
         SealedSample sample = new SealedSample("vehicle-recording", "run-0417.csv", folder);
         sample.sealIn(warehouse);
         try (Stream<Path> parts = Files.walk(warehouse.root().resolve("curated"))) {
@@ -54,11 +51,6 @@ class RecordingSummaryTest {
         Ready report = report(sample.file());
         document = DocumentTexts.docx(document(report, "docx"));
         sheet = DocumentTexts.xlsx(document(report, "xlsx"), "Extremes of each phase");
-    }
-
-    @AfterAll
-    static void stopSpark() {
-        spark.close();
     }
 
     @Test
@@ -135,7 +127,7 @@ class RecordingSummaryTest {
         ReportScope.PeriodReport all = TestWarehouse.period(
                 "vehicle-recording", Optional.empty(), Optional.of(LocalDate.of(2025, 4, 18)), "c-1");
         Ready first =
-                (Ready) warehouse.job(spark, TestWarehouse.DATASETS, outbox).run(all);
+                (Ready) warehouse.job(SPARK, TestWarehouse.DATASETS, outbox).run(all);
 
         assertThat(first.report().title()).isEqualTo("Recordings: Vehicle recording, 2025-04-17 to 2025-04-18");
         assertThat(DocumentTexts.docx(document(first, "docx")))
@@ -151,7 +143,7 @@ class RecordingSummaryTest {
                 Map.of(),
                 warehouse.part(corrected, 0, laterRows("speed_kmh + 11")));
         Ready second = (Ready) warehouse
-                .job(spark, TestWarehouse.DATASETS, outbox)
+                .job(SPARK, TestWarehouse.DATASETS, outbox)
                 .run(TestWarehouse.period(
                         all.dataset(), all.extent().from(), all.extent().to(), "c-2"));
         assertThat(DiffReports.differences(document(first, "docx"), document(second, "xlsx")))
@@ -188,7 +180,7 @@ class RecordingSummaryTest {
                         file,
                         0,
                         "SELECT DATE '2026-01-01' + i::INT AS day, i * 1.5::DOUBLE AS level FROM range(3) t(i)"));
-        Ready report = (Ready) warehouse.job(spark, datasets, outbox).run(new ReportScope.FileReport(file));
+        Ready report = (Ready) warehouse.job(SPARK, datasets, outbox).run(new ReportScope.FileReport(file));
 
         assertThat(DocumentTexts.docx(document(report, "docx")))
                 .contains("2026-01-01 to 2026-01-03, 48:00:00", "level||0|2026-01-01|3|2026-01-03");
@@ -216,7 +208,7 @@ class RecordingSummaryTest {
     }
 
     private static Ready report(FileRef file) throws Exception {
-        return (Ready) warehouse.job(spark, TestWarehouse.DATASETS, outbox).run(new ReportScope.FileReport(file));
+        return (Ready) warehouse.job(SPARK, TestWarehouse.DATASETS, outbox).run(new ReportScope.FileReport(file));
     }
 
     private static Path document(Ready report, String kind) {

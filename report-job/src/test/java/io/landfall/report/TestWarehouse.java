@@ -18,6 +18,7 @@ import io.landfall.report.pdf.LibreOffice;
 import io.landfall.report.query.Extent;
 import io.landfall.report.spark.SharedSparkSession;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.poi.xwpf.usermodel.XWPFDocument;
 
 /** An HDFS root like that of the streaming job, written without its code: Parquet by DuckDB, the ledger as JSON. */
 final class TestWarehouse {
@@ -62,18 +64,40 @@ final class TestWarehouse {
         return job(spark, root.toUri(), datasets, outbox, Optional.empty());
     }
 
+    /** A job with other forms. */
+    ReportJob job(SharedSparkSession spark, Path datasets, Path forms, Path outbox) {
+        return job(spark, root.toUri(), datasets, forms, outbox, Optional.empty());
+    }
+
     static ReportJob job(
             SharedSparkSession spark, URI root, Path datasets, Path outbox, Optional<LibreOffice> printer) {
+        return job(spark, root, datasets, Path.of("../reports"), outbox, printer);
+    }
+
+    private static ReportJob job(
+            SharedSparkSession spark, URI root, Path datasets, Path forms, Path outbox, Optional<LibreOffice> printer) {
         return new ReportJob(
                 spark,
                 root,
                 new ContractFolder(datasets),
-                Path.of("../reports"),
+                forms,
                 "en",
                 new Outbox(outbox),
                 () -> printer,
                 Duration.ofMinutes(10),
                 Clock.systemUTC());
+    }
+
+    /** Writes a form whose document is the column {@code number} of its query {@code answer}. */
+    static void form(Path folder, String yaml, String query) throws IOException {
+        Files.writeString(Files.createDirectories(folder).resolve("form.yaml"), yaml);
+        Files.writeString(folder.resolve("answer.sql"), query);
+        try (XWPFDocument template = new XWPFDocument();
+                OutputStream target = Files.newOutputStream(folder.resolve("template.docx"))) {
+            template.createStyles();
+            template.createParagraph().createRun().setText("{{answer.number}}");
+            template.write(target);
+        }
     }
 
     static DatasetContract contract(String dataset) {

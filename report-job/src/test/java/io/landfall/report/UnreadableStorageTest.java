@@ -1,5 +1,6 @@
 package io.landfall.report;
 
+import static io.landfall.report.spark.TestSpark.SPARK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,13 +9,11 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.report.ReportOutcome.Ready;
 import io.landfall.report.ReportOutcome.Refused;
-import io.landfall.report.spark.SharedSparkSession;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,22 +22,22 @@ import org.junit.jupiter.api.io.TempDir;
 class UnreadableStorageTest {
     private static final String TIME = "SELECT TIMESTAMP '2026-02-01 10:00:00' AS time, ";
 
-    private static SharedSparkSession spark;
     private static TestWarehouse warehouse;
     private static Path datasets;
+    private static Path documents;
     private static ReportJob job;
 
     @BeforeAll
-    static void startsSpark(@TempDir Path folder) throws IOException {
+    static void createTheJob(@TempDir Path folder) throws IOException {
         warehouse = new TestWarehouse(folder.resolve("hdfs"));
         datasets = Files.createDirectories(folder.resolve("datasets"));
-        spark = new SharedSparkSession("local[2]", 0);
-        job = job(warehouse.root().toUri(), folder.resolve("outbox"));
-    }
-
-    @AfterAll
-    static void stopsSpark() {
-        spark.close();
+        documents = folder.resolve("outbox");
+        Path forms = folder.resolve("reports");
+        TestWarehouse.form(
+                forms.resolve("extremes"),
+                "columns: {time: {type: time, required: true}}",
+                "SELECT max(time) AS last, max(reading) AS number FROM readings");
+        job = warehouse.job(SPARK, datasets, forms, documents);
     }
 
     @Test
@@ -125,11 +124,31 @@ class UnreadableStorageTest {
     }
 
     @Test
+    void makesADeletedDocumentAgain() throws Exception {
+        contract("document-gone");
+        seal("document-gone", "a.csv", "a", "1.5::DOUBLE AS pressure, 'x' AS remark");
+        Path last = DocumentTexts.of(documents, (Ready) job.run(all("document-gone")), "xlsx");
+        Files.delete(last);
+
+        assertThat(job.run(all("document-gone"))).isInstanceOf(Ready.class);
+        assertThat(last).exists();
+    }
+
+    @Test
+    void aFormThatRequiresTimesSaysAtItsEndHowManyRowsHaveNone() throws Exception {
+        contract("time-gone");
+        seal("time-gone", "a.csv", "a", "1.5::DOUBLE AS pressure, 'x' AS remark UNION ALL SELECT NULL, 9, 'y'");
+
+        assertThat(DocumentTexts.docx(DocumentTexts.of(documents, (Ready) job.run(all("time-gone")), "docx")))
+                .containsExactly("1.5", "Not counted: 1 row without a date in the column 'time'.");
+    }
+
+    @Test
     void aCheckNamesTheInfrastructureThatIsAwayAndLeavesNothingBehind(@TempDir Path folder) throws Exception {
         Path hdfs = Files.createDirectory(folder.resolve("hdfs"));
         Path outbox = Files.createDirectory(folder.resolve("outbox"));
         Path file = Files.createFile(folder.resolve("file"));
-        spark.session().sparkContext().hadoopConfiguration().set("ipc.client.connect.max.retries", "0");
+        SPARK.session().sparkContext().hadoopConfiguration().set("ipc.client.connect.max.retries", "0");
 
         job(hdfs.toUri(), outbox).check();
         assertThat(hdfs).isEmptyDirectory();
@@ -144,7 +163,7 @@ class UnreadableStorageTest {
     }
 
     private static ReportJob job(URI hdfs, Path outbox) {
-        return TestWarehouse.job(spark, hdfs, datasets, outbox, Optional.empty());
+        return TestWarehouse.job(SPARK, hdfs, datasets, outbox, Optional.empty());
     }
 
     private static void contract(String id) throws IOException {
@@ -162,7 +181,7 @@ class UnreadableStorageTest {
                       - {name: remark, logicalType: string}
                 customProperties:
                   - property: landfall.report
-                    value: {form: recording-summary, columns: {time: time}}
+                    value: {form: extremes, columns: {time: time}}
                 """.formatted(id));
     }
 

@@ -22,7 +22,7 @@ public final class NotebooksMain {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path root = new Path(arguments[0]);
         try (SharedSparkSession spark = start(arguments[1])) {
-            CurrentRows rows = new CurrentRows(spark.session(), root);
+            DatasetViews rows = new DatasetViews(spark.session(), root);
             rows.refresh();
             System.out.println("Spark answers at sc://127.0.0.1:" + arguments[1] + "; Ctrl-C ends it");
             while (true) {

@@ -4,6 +4,7 @@ import io.landfall.contract.form.ChartFile;
 import io.landfall.contract.form.FormFile.Kind;
 import io.landfall.contract.form.FormFile.Option;
 import io.landfall.contract.form.FormFolder;
+import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.spark.FastDays;
 import java.math.BigDecimal;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.sql.AnalysisException;
 import org.apache.spark.sql.Dataset;
@@ -96,13 +98,55 @@ public final class FormQueries implements Results {
         return known;
     }
 
+    /**
+     * Runs a query, also if its rows are too many for a document.
+     *
+     * @throws ReportRefusedException if it has a mistake
+     */
+    public synchronized void run(String name) {
+        if (!results.containsKey(name)) {
+            computed(name, view(name));
+        }
+    }
+
+    /** A sentence for each kind of stored rows that the report does not count. */
+    public synchronized List<Message> remarks() {
+        return tables.omitted().stream().map(ReportRows.Omitted::remark).toList();
+    }
+
+    /** Whether the template or one of its queries has read the table with the {@link #remarks}. */
+    public synchronized boolean hasReadRemarks() {
+        return views.containsKey(ReportTables.OMITTED);
+    }
+
+    /** Some mistakes show only when Spark computes rows; they are named with their file like the others. */
+    private <T> T running(String query, Supplier<T> action) {
+        try {
+            return action.get();
+        } catch (Exception e) { // Spark also throws undeclared checked exceptions
+            refuseMistake(query, e);
+            throw e;
+        }
+    }
+
+    private void refuseMistake(String query, Exception failure) {
+        Optional<Throwable> mistake = QueryFailure.mistake(failure);
+        if (mistake.isPresent()) {
+            String why = QueryFailure.summary(String.valueOf(mistake.get().getMessage()));
+            throw new ReportRefusedException(source.form().folder().resolve(query + ".sql") + ": " + why, failure);
+        }
+    }
+
     private ResultTable points(String chart) {
         ResultTable known = results.get(CHART + chart);
         if (known == null) {
             ChartFile file = chart(chart);
-            known = file.kind() == ChartFile.Kind.DISTRIBUTION
-                    ? Distribution.of(CHART + chart, view(file.data()), file)
-                    : ChartPoints.of(CHART + chart, view(file.data()), file);
+            Dataset<Row> data = view(file.data());
+            known = running(
+                    file.data(),
+                    () -> file.kind() == ChartFile.Kind.DISTRIBUTION
+                            ? Distribution.of(CHART + chart, data, file)
+                            : ChartPoints.of(CHART + chart, data, file));
             results.put(CHART + chart, known);
         }
         return known;
@@ -173,6 +217,9 @@ public final class FormQueries implements Results {
                 if (source.form().queries().containsKey(missing) && needed.columns().length <= MOST_KEPT_COLUMNS) {
                     computed(missing, needed);
                 }
+            } catch (RuntimeException e) { // some constants are evaluated during the analysis
+                refuseMistake(name, e);
+                throw e;
             }
         }
     }
@@ -181,7 +228,7 @@ public final class FormQueries implements Results {
      * The rows of a query, if they are few. Other queries read them from now on instead of computing them again.
      */
     private Optional<ResultTable> computed(String name, Dataset<Row> query) {
-        List<Row> rows = query.limit(MOST_ROWS + 1).collectAsList();
+        List<Row> rows = running(name, () -> query.limit(MOST_ROWS + 1).collectAsList());
         if (rows.size() > MOST_ROWS) {
             return Optional.empty();
         }
@@ -200,13 +247,7 @@ public final class FormQueries implements Results {
 
     private static ReportRefusedException mistake(FormFolder form, String name, AnalysisException e) {
         String line = e.line().isDefined() ? ":" + (((Number) e.line().get()).intValue() - 1) : "";
-        String message = e.message()
-                .lines()
-                .filter(text -> !text.isBlank())
-                .findFirst()
-                .orElse("")
-                .replaceFirst("^\\[[A-Z0-9_.]+] ", "")
-                .replaceFirst(" SQLSTATE: .*$", "");
+        String message = QueryFailure.summary(e.message());
         return new ReportRefusedException(form.folder().resolve(name + ".sql") + line + ": " + message, e);
     }
 }

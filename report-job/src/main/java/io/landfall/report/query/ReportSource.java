@@ -1,7 +1,10 @@
 package io.landfall.report.query;
 
+import io.landfall.contract.current.CurrentRows;
+import io.landfall.contract.current.KeyRule;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFile.Kind;
@@ -16,7 +19,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -77,8 +82,9 @@ public record ReportSource(
                 contract.version(),
                 contract.sha256(),
                 extent.revision(),
-                entries().stream()
+                Stream.concat(entries().stream(), contenders().files().stream())
                         .map(Provenance.Input::of)
+                        .distinct()
                         .sorted(Comparator.comparing(Provenance.Input::name).thenComparing(Provenance.Input::key))
                         .toList());
     }
@@ -88,6 +94,26 @@ public record ReportSource(
         return entries().stream()
                 .filter(entry -> entry.status() == LedgerEntry.Status.SEALED)
                 .toList();
+    }
+
+    /** The entries of {@link #sealed}, and those of other files whose rows can replace theirs. */
+    public CurrentRows contenders() {
+        Optional<SameKey> rule = sameKey();
+        if (rule.isEmpty()) {
+            return new CurrentRows(sealed(), rule);
+        }
+        CurrentRows dataset = new CurrentRows(
+                all.stream()
+                        .filter(entry -> entry.status() == LedgerEntry.Status.SEALED)
+                        .toList(),
+                rule);
+        Set<FileRef> own = sealed().stream().map(LedgerEntry::file).collect(Collectors.toSet());
+        return new CurrentRows(
+                new KeyRule(rule.get()).contenders(dataset.files(), entry -> own.contains(entry.file())), rule);
+    }
+
+    Optional<SameKey> sameKey() {
+        return contract.arrival().publish().sameKey();
     }
 
     /** The column that the contract names for a role of the form. */

@@ -1,7 +1,10 @@
 package io.landfall.report.query;
 
+import static io.landfall.report.query.ReportRows.TIME;
 import static org.apache.spark.sql.functions.array;
 import static org.apache.spark.sql.functions.col;
+import static org.apache.spark.sql.functions.concat_ws;
+import static org.apache.spark.sql.functions.count;
 import static org.apache.spark.sql.functions.inline;
 import static org.apache.spark.sql.functions.lit;
 import static org.apache.spark.sql.functions.max;
@@ -10,17 +13,13 @@ import static org.apache.spark.sql.functions.struct;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
-import io.landfall.contract.dataset.ReportBinding;
-import io.landfall.contract.form.FormFile.Kind;
-import io.landfall.contract.form.FormFile.Role;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.schedule.ArrivedFile;
 import io.landfall.contract.schedule.DeliveryRules;
 import io.landfall.report.curated.CuratedRows;
-import io.landfall.report.curated.TimeColumn;
 import io.landfall.report.ledger.CountingFiles;
-import io.landfall.report.ledger.SealedParts;
+import io.landfall.report.query.ReportRows.Omitted;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -28,13 +27,9 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
@@ -42,20 +37,20 @@ import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
 import org.apache.spark.sql.SparkSession;
-import org.apache.spark.sql.types.DataType;
-import org.apache.spark.sql.types.DataTypes;
-import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 
 /** The tables that a form's queries may read; docs/reports.md describes them. */
 final class ReportTables {
-    private static final String TIME = "time";
+    /** The table of what a report does not count. */
+    static final String OMITTED = "omitted_rows";
 
     private final SparkSession spark;
     private final Path root;
     private final ReportSource source;
     private final List<LedgerEntry> sealed;
+    private @Nullable ReportRows reportRows;
+    private @Nullable List<Omitted> omitted;
 
     /** Reads below a root, such as {@code hdfs://host:port/landfall}. */
     ReportTables(SparkSession spark, Path root, ReportSource source) {
@@ -68,7 +63,7 @@ final class ReportTables {
     /** A table; empty if there is none of this name. */
     Optional<Dataset<Row>> table(String name) {
         return switch (name) {
-            case "rows" -> Optional.of(rows());
+            case "rows" -> Optional.of(rows().current());
             case "readings" -> Optional.of(readings());
             case "files" -> Optional.of(files());
             case "rejects" -> Optional.of(rejects());
@@ -79,84 +74,33 @@ final class ReportTables {
                 Optional.of(table(Completeness.COLUMNS_BY_FILE, counted().byFile(sealed)));
             case "expected" -> Optional.of(expected());
             case "report" -> Optional.of(report());
+            case OMITTED -> Optional.of(omittedRows());
             default -> further(name);
         };
     }
 
-    /** The rows that count within the days asked for, with the columns of the dataset and those of the form. */
-    private Dataset<Row> rows() {
-        StructType schema = schema();
-        Dataset<Row> rows = CuratedRows.read(spark, root, schema, sealed);
-        Map<String, org.apache.spark.sql.Column> columns = new LinkedHashMap<>();
-        for (Map.Entry<String, Role> role : source.form().file().columns().entrySet()) {
-            columns.put(
-                    role.getKey(),
-                    source.column(role.getKey())
-                            .map(column -> value(column, role.getValue().type()))
-                            .orElse(lit(null).cast(type(role.getValue().type()))));
+    private ReportRows rows() {
+        if (reportRows == null) {
+            reportRows = new ReportRows(spark, root, source);
         }
-        Dataset<Row> named = columns.isEmpty() ? rows : rows.withColumns(columns);
-        if (source.column(TIME).isEmpty()) {
-            return named;
-        }
-        // Compared with times, so that Spark passes over row groups of other days.
-        boolean hasDays = named.schema().apply(TIME).dataType().equals(DataTypes.DateType);
-        Dataset<Row> within = named.filter(col(TIME).isNotNull());
-        if (source.extent().from().isPresent()) {
-            LocalDate from = source.extent().from().get();
-            within = within.filter(col(TIME).geq(lit(hasDays ? from : from.atStartOfDay())));
-        }
-        if (source.extent().to().isPresent()) {
-            LocalDate end = source.extent().to().get().plusDays(1);
-            within = within.filter(col(TIME).lt(lit(hasDays ? end : end.atStartOfDay())));
-        }
-        return within;
+        return reportRows;
     }
 
-    /** Floating-point numbers become decimals, so that sums are exact in whatever order they are made. */
-    private static org.apache.spark.sql.Column value(Column column, Kind kind) {
-        if (kind == Kind.TIME) {
-            return new TimeColumn(column.name(), column.type()).local();
+    /** The stored rows that the report does not count. */
+    List<Omitted> omitted() {
+        if (omitted == null) {
+            omitted = rows().omitted();
         }
-        return column.type() instanceof ColumnType.Float64
-                ? col(column.name()).try_cast("decimal(27,12)")
-                : col(column.name());
+        return omitted;
     }
 
-    private static DataType type(Kind kind) {
-        return switch (kind) {
-            case TIME -> DataTypes.TimestampNTZType;
-            case NUMBER, CHANNELS -> DataTypes.createDecimalType(1, 0); // beside decimals it changes nothing
-            case TEXT -> DataTypes.StringType;
-        };
-    }
-
-    /** The columns as the newest file has them; SQL of the dataset may have added some to those of the contract. */
-    private StructType schema() {
-        Optional<LedgerEntry> newest = sealed.stream()
-                .filter(entry -> !entry.parts(Part.Kind.CURATED).isEmpty())
-                .max(Comparator.comparing(LedgerEntry::sealedAt)
-                        .thenComparing(entry -> entry.file().key()));
-        if (newest.isEmpty()) {
-            return CuratedRows.schema(source.contract().columns()).add("_row", DataTypes.LongType);
-        }
-        Part part = newest.get().parts(Part.Kind.CURATED).get(0);
-        StructType stored =
-                spark.read().parquet(new Path(root, part.path()).toString()).schema();
-        StructType mentioned = new StructType(
-                Stream.of(stored.fields()).filter(this::isMentioned).toArray(StructField[]::new));
-        new SealedParts(root, sealed).checkTypes(spark, newest.get().contractSha256(), mentioned);
-        return stored;
-    }
-
-    /** Whether the form may read a column; others may have had another type. */
-    private boolean isMentioned(StructField column) {
-        ReportBinding binding = source.binding();
-        Pattern name = Pattern.compile("\\b" + Pattern.quote(column.name()) + "\\b");
-        return binding.columns().containsValue(column.name())
-                || source.channels().stream().anyMatch(channel -> channel.name().equals(column.name()))
-                || source.form().queries().values().stream()
-                        .anyMatch(query -> name.matcher(query).find());
+    private Dataset<Row> omittedRows() {
+        return table(
+                "reason STRING, number BIGINT, remark STRING",
+                omitted().stream()
+                        .map(rows -> RowFactory.create(
+                                rows.reason(), rows.number(), rows.remark().in(source.language())))
+                        .toList());
     }
 
     /** The rows once for each chosen channel. */
@@ -197,9 +141,7 @@ final class ReportTables {
         if (!source.hasTime() || !source.extent().hasDays()) {
             return files;
         }
-        Object[] present = spark.table("rows").select(CuratedRows.FILE_ID).distinct().collectAsList().stream()
-                .map(row -> row.getString(0))
-                .toArray();
+        Object[] present = rows().fileIds().toArray();
         return files.filter(
                 col("status").notEqual("sealed").or(col(CuratedRows.FILE_ID).isin(present)));
     }
@@ -240,7 +182,10 @@ final class ReportTables {
                         .map(entry -> RowFactory.create(
                                 entry.file().fileId(), entry.file().name()))
                         .toList());
-        return CuratedRows.read(spark, root, schema, sealed, Part.Kind.QUARANTINE)
+        Dataset<Row> quarantined = CuratedRows.read(spark, root, schema, sealed, Part.Kind.QUARANTINE);
+        return rows().rejected()
+                .map(replaced -> quarantined.unionByName(replaced, true))
+                .orElse(quarantined)
                 .join(files, CuratedRows.FILE_ID)
                 .withColumnRenamed("column", "column_name");
     }
@@ -324,9 +269,14 @@ final class ReportTables {
     private List<LocalDate> present() {
         if (source.column(TIME).isPresent()) {
             Row days = spark.table("rows")
-                    .agg(min(col(TIME)).cast("date"), max(col(TIME)).cast("date"))
+                    .agg(min(col(TIME)).cast("date"), max(col(TIME)).cast("date"), count(lit(1)))
                     .first();
-            return days.isNullAt(0) ? List.of() : List.of(days.getLocalDate(0), days.getLocalDate(1));
+            if (days.getLong(2) == 0) {
+                return List.of();
+            }
+            if (!days.isNullAt(0)) {
+                return List.of(days.getLocalDate(0), days.getLocalDate(1));
+            }
         }
         List<LocalDate> sealed = source.entries().stream()
                 .map(entry -> entry.sealedAt().atOffset(ZoneOffset.UTC).toLocalDate())
@@ -345,13 +295,14 @@ final class ReportTables {
                 .distinct()
                 .map(path -> new Path(root, path).toString())
                 .toArray(String[]::new);
-        Object[] keys = sealed.stream().map(entry -> entry.file().fileId()).toArray();
+        Object[] keys = sealed.stream().map(entry -> entry.file().key()).toArray();
         return paths.length == 0
                 ? Optional.empty()
                 : Optional.of(spark.read()
                         .option("mergeSchema", "true")
                         .parquet(paths)
-                        .filter(col(CuratedRows.FILE_ID).isin(keys)));
+                        .filter(concat_ws("-g", col(CuratedRows.FILE_ID), col(CuratedRows.GENERATION))
+                                .isin(keys)));
     }
 
     /** Names of all tables. */
@@ -366,7 +317,8 @@ final class ReportTables {
                                 "completeness",
                                 "completeness_by_file",
                                 "expected",
-                                "report"),
+                                "report",
+                                OMITTED),
                         source.contract().sql().stream().flatMap(sql -> sql.tables().stream()))
                 .toList();
     }

@@ -1,6 +1,7 @@
 package io.landfall.report.template;
 
 import io.landfall.report.document.Cell;
+import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.query.ResultTable;
 import io.landfall.report.query.Scope;
 import java.math.BigDecimal;
@@ -75,12 +76,21 @@ public final class Formats {
     Shown of(ResultTable table, int row, String column) {
         Object value = row < 0 ? null : table.value(row, column);
         String pattern = patterns.getOrDefault(table.name() + "." + column, patterns.getOrDefault(column, ""));
-        if (value instanceof Number number) {
-            Object digits = table.has("digits") && !column.equals("digits") ? table.value(row, "digits") : null;
-            return number(
-                    number, pattern, digits instanceof Number given ? Optional.of(given.intValue()) : Optional.empty());
+        try {
+            if (value instanceof Number number) {
+                Object digits = table.has("digits") && !column.equals("digits") ? table.value(row, "digits") : null;
+                return number(
+                        number,
+                        pattern,
+                        digits instanceof Number given ? Optional.of(given.intValue()) : Optional.empty());
+            }
+            return other(value, pattern);
+        } catch (IllegalArgumentException e) {
+            throw new ReportRefusedException(
+                    "form.yaml: formats: " + table.name() + "." + column + " can't be written with the pattern '"
+                            + pattern + "': " + e.getMessage(),
+                    e);
         }
-        return other(value, pattern);
     }
 
     private Shown other(@Nullable Object value, String pattern) {

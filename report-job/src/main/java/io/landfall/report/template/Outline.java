@@ -12,9 +12,10 @@ import org.w3c.dom.Element;
  *
  * @param blocks headings, captions and tables in their order
  * @param charts its charts
+ * @param remarks about rows that it does not count
  * @param isRussian whether it is in Russian; otherwise in English
  */
-public record Outline(List<Block> blocks, List<Chart> charts, boolean isRussian) {
+public record Outline(List<Block> blocks, List<Chart> charts, List<String> remarks, boolean isRussian) {
 
     /** A part of the document. */
     public sealed interface Block {}
@@ -40,6 +41,7 @@ public record Outline(List<Block> blocks, List<Chart> charts, boolean isRussian)
             Map<String, Integer> headings,
             Map<Element, Cell> cells,
             List<Chart> charts,
+            List<String> remarks,
             boolean isRussian) {
         List<Block> blocks = new ArrayList<>();
         for (Element block : Word.children(body)) {
@@ -60,7 +62,7 @@ public record Outline(List<Block> blocks, List<Chart> charts, boolean isRussian)
                 }
             }
         }
-        return new Outline(blocks, List.copyOf(charts), isRussian);
+        return new Outline(blocks, List.copyOf(charts), List.copyOf(remarks), isRussian);
     }
 
     private static Row row(Element row, Map<Element, Cell> cells) {

@@ -5,6 +5,7 @@ import io.landfall.report.chart.ChartMaker;
 import io.landfall.report.chart.ChartPicture;
 import io.landfall.report.document.Chart;
 import io.landfall.report.document.HeatChart;
+import io.landfall.report.query.FormQueries;
 import io.landfall.report.query.ReportSource;
 import io.landfall.report.query.Results;
 import io.landfall.report.query.Scope;
@@ -55,6 +56,7 @@ public final class WordReport implements AutoCloseable {
     private final String fileName;
     private final TemplateFiller filler;
     private final List<Chart> charts = new ArrayList<>();
+    private final List<String> remarks = new ArrayList<>();
     private Optional<Contents> contents = Optional.empty();
 
     private WordReport(
@@ -68,16 +70,39 @@ public final class WordReport implements AutoCloseable {
         this.filler = new TemplateFiller(formats, this::chart);
     }
 
-    /** The document of a report. */
-    public static WordReport of(ReportSource source, Results queries) throws IOException {
+    /** The document of a report. Remarks about omitted rows stand at its end, unless the form has a place for them. */
+    public static WordReport of(ReportSource source, FormQueries queries) throws IOException {
         String language = source.language();
-        return fill(
+        List<String> remarks =
+                queries.remarks().stream().map(remark -> remark.in(language)).toList();
+        WordReport report = fill(
                 source.form().template(language),
                 queries,
                 new Formats(language, source.form().file().formats()),
                 language,
                 source.form().file().title().in(language),
                 source.form().file().fileName().in(language));
+        report.remarks.addAll(remarks);
+        if (!queries.hasReadRemarks()) {
+            remarks.forEach(report::append);
+        }
+        return report;
+    }
+
+    private void append(String text) {
+        Element body = file.body();
+        Element paragraph = body.getOwnerDocument().createElementNS(Word.MAIN, "w:p");
+        addText(paragraph, text);
+        body.insertBefore(
+                paragraph, Word.children(body, "sectPr").stream().findFirst().orElse(null));
+    }
+
+    private static void addText(Element paragraph, String content) {
+        Element run = paragraph.getOwnerDocument().createElementNS(Word.MAIN, "w:r");
+        Element text = paragraph.getOwnerDocument().createElementNS(Word.MAIN, "w:t");
+        Word.text(text, content);
+        run.appendChild(text);
+        paragraph.appendChild(run);
     }
 
     /**
@@ -134,7 +159,7 @@ public final class WordReport implements AutoCloseable {
 
     /** Its tables and charts, for the workbook. */
     public Outline outline() {
-        return Outline.of(file.body(), file.headings(), filler.cells(), charts, language.equals("ru"));
+        return Outline.of(file.body(), file.headings(), filler.cells(), charts, remarks, language.equals("ru"));
     }
 
     @Override
@@ -149,11 +174,7 @@ public final class WordReport implements AutoCloseable {
                         .filter(one -> !one.isEmpty())
                         .toList();
         if (made.isEmpty()) {
-            Element run = paragraph.getOwnerDocument().createElementNS(Word.MAIN, "w:r");
-            Element text = paragraph.getOwnerDocument().createElementNS(Word.MAIN, "w:t");
-            Word.text(text, language.equals("ru") ? "Нет данных" : "No data");
-            run.appendChild(text);
-            paragraph.appendChild(run);
+            addText(paragraph, language.equals("ru") ? "Нет данных" : "No data");
             return;
         }
         charts.addAll(made);

@@ -52,6 +52,7 @@ public final class WorkbookReport {
             if (workbook.getNumberOfSheets() == 0) {
                 report.sheet(title);
             }
+            report.remarks(document.remarks());
             workbook.getProperties().getCoreProperties().setTitle(title);
             workbook.getProperties().getCoreProperties().setCreator("Landfall");
             workbook.write(target);
@@ -85,6 +86,15 @@ public final class WorkbookReport {
                 }
                 line = table(sheet, table, line) + 1;
             }
+        }
+    }
+
+    /** Writes them below the tables of the first sheet. */
+    private void remarks(List<String> remarks) {
+        XSSFSheet sheet = workbook.getSheetAt(0);
+        int line = sheet.getLastRowNum() + 2;
+        for (String remark : remarks) {
+            styles.text(sheet, line++, 0, remark, styles.heading());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.report.query;
 
+import static io.landfall.report.spark.TestSpark.SPARK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +9,6 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.report.form.ReportRefusedException;
-import io.landfall.report.spark.SharedSparkSession;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -17,28 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs queries over a dataset without files. */
 class FormQueriesTest {
-    private static SharedSparkSession spark;
 
     @TempDir
     private Path forms;
-
-    @BeforeAll
-    static void startSpark() {
-        spark = new SharedSparkSession("local[2]", 0);
-    }
-
-    @AfterAll
-    static void stopSpark() {
-        spark.close();
-    }
 
     @BeforeEach
     void declareAForm() throws IOException {
@@ -125,7 +112,7 @@ class FormQueriesTest {
                 List.of(),
                 Extent.ALL,
                 "en");
-        return new FormQueries(spark.session(), new org.apache.hadoop.fs.Path("/"), source);
+        return new FormQueries(SPARK.session(), new org.apache.hadoop.fs.Path("/"), source);
     }
 
     private void write(String name, String text) throws IOException {

@@ -1,5 +1,6 @@
 package io.landfall.report.spark;
 
+import static io.landfall.report.spark.TestSpark.SPARK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
@@ -32,20 +33,18 @@ class FastDaysTest {
                                         .plusNanos(random.nextInt(1_000_000) * 1_000L))
                                 .limit(10_000))
                 .toList();
-        try (SharedSparkSession shared = new SharedSparkSession("local[1]", 0)) {
-            SparkSession spark = shared.session().newSession();
-            FastDays.in(spark);
-            spark.createDataset(times, Encoders.LOCALDATETIME())
-                    .repartition(2) // otherwise the optimizer computes all of it
-                    .createOrReplaceTempView("times");
-            Dataset<Row> days = spark.sql("SELECT value, CAST(value AS DATE), year(value) FROM times");
+        SparkSession spark = SPARK.session().newSession();
+        FastDays.in(spark);
+        spark.createDataset(times, Encoders.LOCALDATETIME())
+                .repartition(2) // otherwise the optimizer computes all of it
+                .createOrReplaceTempView("times");
+        Dataset<Row> days = spark.sql("SELECT value, CAST(value AS DATE), year(value) FROM times");
 
-            assertThat(days.queryExecution().optimizedPlan().toString()).contains("precisetimestampconversion");
-            assertThat(days.collectAsList()).hasSize(times.size()).allSatisfy(row -> {
-                LocalDate day = row.<LocalDateTime>getAs(0).toLocalDate();
-                assertThat(row.<LocalDate>getAs(1)).isEqualTo(day);
-                assertThat(row.getInt(2)).isEqualTo(day.getYear());
-            });
-        }
+        assertThat(days.queryExecution().optimizedPlan().toString()).contains("precisetimestampconversion");
+        assertThat(days.collectAsList()).hasSize(times.size()).allSatisfy(row -> {
+            LocalDate day = row.<LocalDateTime>getAs(0).toLocalDate();
+            assertThat(row.<LocalDate>getAs(1)).isEqualTo(day);
+            assertThat(row.getInt(2)).isEqualTo(day.getYear());
+        });
     }
 }

@@ -1,33 +1,29 @@
 package io.landfall.notebooks;
 
+import io.landfall.contract.current.CurrentRows;
 import io.landfall.contract.layout.Layout;
-import io.landfall.contract.ledger.Ledger;
-import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.report.curated.CuratedRows;
+import io.landfall.report.curated.MarkedRows;
 import io.landfall.report.ledger.HadoopFiles;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.sql.SparkSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A view of the current rows of each dataset, for all who are connected. It is made anew when the ledger has changed. */
-final class CurrentRows {
-    private static final Logger LOG = LoggerFactory.getLogger(CurrentRows.class);
+/** A view of the current rows of each dataset, for all who are connected. It is made anew when the ledger or the key has changed. */
+final class DatasetViews {
+    private static final Logger LOG = LoggerFactory.getLogger(DatasetViews.class);
 
     private final SparkSession spark;
     private final Path root;
     private final HadoopFiles files;
-    private final Map<String, Set<String>> shown = new HashMap<>();
+    private final Map<String, CurrentRows> shown = new HashMap<>();
 
     /** Reads below a root, such as {@code hdfs://host:port/landfall}. */
-    CurrentRows(SparkSession spark, Path root) throws IOException {
+    DatasetViews(SparkSession spark, Path root) throws IOException {
         this.spark = spark;
         this.root = root;
         this.files = new HadoopFiles(root.getFileSystem(spark.sparkContext().hadoopConfiguration()), root);
@@ -45,13 +41,13 @@ final class CurrentRows {
     private void refresh(String dataset) throws IOException {
         String view = dataset.replace('-', '_');
         try {
-            List<LedgerEntry> entries = new Ledger(files).counting(dataset);
-            Set<String> keys =
-                    entries.stream().map(entry -> entry.file().key()).collect(Collectors.toCollection(TreeSet::new));
-            if (!keys.equals(shown.get(dataset))) {
-                CuratedRows.read(spark, root, entries).createOrReplaceGlobalTempView(view);
-                shown.put(dataset, keys);
-                LOG.info("{} has the rows of {} files", view, keys.size());
+            CurrentRows current = CurrentRows.of(files, dataset);
+            if (!current.equals(shown.get(dataset))) {
+                MarkedRows.of(CuratedRows.read(spark, root, current.files()), current)
+                        .current()
+                        .createOrReplaceGlobalTempView(view);
+                shown.put(dataset, current);
+                LOG.info("{} has the rows of {} files", view, current.files().size());
             }
         } catch (RuntimeException e) { // Spark throws many kinds
             LOG.warn(
