@@ -83,8 +83,9 @@ class SqlOverFilesTest {
                 schema:
                   - name: rows
                     properties:
-                      - {name: site, logicalType: string, required: true}
+                      - {name: site, logicalType: string, required: true, primaryKey: true}
                       - {name: region, logicalType: string}
+                customProperties: [{property: landfall.publish, value: {sameKey: last}}]
                 """);
         Files.writeString(datasets.resolve("sales.odcs.yaml"), """
                 apiVersion: v3.1.0
@@ -219,8 +220,10 @@ class SqlOverFilesTest {
 
         job.drop("regions", "all.csv", "site,region\nA,south\n".getBytes(StandardCharsets.UTF_8));
         job.closed("regions", "all.csv", 1);
-        job.drop("regions", "all.csv", "site,region\nA,north\nB,south\n".getBytes(StandardCharsets.UTF_8));
+        job.drop("regions", "all.csv", "site,region\nA,north\nB,west\n".getBytes(StandardCharsets.UTF_8));
         job.closed("regions", "all.csv", 2);
+        job.drop("regions", "moved.csv", "site,region\nB,south\n".getBytes(StandardCharsets.UTF_8));
+        job.closed("regions", "moved.csv", 1);
         job.drop(
                 "sales",
                 "may.csv",

@@ -2,27 +2,43 @@ package io.landfall.notebooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.layout.Layout;
-import io.landfall.contract.layout.UnitRef;
-import io.landfall.contract.ledger.Ledger;
+import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.contract.ledger.Part;
-import io.landfall.contract.ledger.RangeResult;
-import io.landfall.contract.ledger.RowCounts;
+import io.landfall.publish.RandomHistory;
+import io.landfall.publish.RandomHistory.Order;
+import io.landfall.publish.TestingPublisher;
+import io.landfall.publish.server.PostgresServer;
+import io.landfall.report.ledger.CountingFiles;
+import io.landfall.report.query.Extent;
+import io.landfall.report.query.FormQueries;
+import io.landfall.report.query.ReportSource;
 import io.landfall.report.spark.SharedSparkSession;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.LocalDate;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
+import org.apache.arrow.memory.RootAllocator;
+import org.apache.arrow.vector.ipc.ArrowStreamReader;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.poi.ss.usermodel.Sheet;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.apache.spark.connect.proto.ExecutePlanRequest;
 import org.apache.spark.connect.proto.ExecutePlanResponse;
 import org.apache.spark.connect.proto.Plan;
@@ -36,88 +52,180 @@ import org.junit.jupiter.api.io.TempDir;
 import org.sparkproject.connect.grpc.ManagedChannel;
 import org.sparkproject.connect.grpc.ManagedChannelBuilder;
 
-/** Another process asks for rows as a notebook does. */
+/**
+ * PostgreSQL, monthly workbooks, reports and notebooks give the count and sum of a model, whatever happens to the files.
+ * {@code -Dseed=7 -Drounds=20} tries another and longer history.
+ */
 class CurrentRowsTest {
-    private static final LocalDate DAY = LocalDate.of(2026, 1, 2);
+    private static final int ROUNDS = Integer.getInteger("rounds", 2);
+    private static final int STEPS = 4;
+    private static final String TOTALS = "SELECT count(*) || ' rows, sum ' || coalesce(sum(amount), 0) AS totals FROM ";
+    private static final String TABLE = "landfall.shop_orders";
+
+    private final String session = UUID.randomUUID().toString();
 
     @TempDir
-    private Path root;
+    private Path folder;
 
-    private static FileRef file(int generation) {
-        return new FileRef("wells-north", FileRef.idOf("wells-north", "may.csv"), generation, "may.csv");
-    }
+    @Test
+    void allReadersSeeTheSameRows() throws Exception {
+        RandomHistory history = new RandomHistory(folder.resolve("hdfs"), Long.getLong("seed", 1));
+        writeForm();
+        int port = freePort();
+        try (SharedSparkSession spark = NotebooksMain.start(Integer.toString(port));
+                PostgresServer postgres = PostgresServer.start(folder.resolve("postgres"), freePort());
+                TestingPublisher publisher =
+                        new TestingPublisher(folder.resolve("hdfs"), postgres, folder.resolve("outbox"))) {
+            DatasetViews views = new DatasetViews(spark.session(), root());
+            history.advance(STEPS);
+            for (String rule : List.of("last", "reject", "", "first")) {
+                DatasetContract contract = ContractReader.read("shop-orders.odcs.yaml", history.apply(rule));
+                for (int round = 0; round < ROUNDS; round++) {
+                    history.advance(round == 0 ? 0 : STEPS); // at first, only the contract changes
+                    publisher.round();
+                    views.refresh();
 
-    /** Seals a generation with so many rows, whose numbers begin with 0. */
-    private void seal(SparkSession spark, FileRef file, int rows) throws IOException {
-        UnitRef unit = UnitRef.of(file);
-        Path written = root.resolve("written");
-        spark.range(rows)
-                .selectExpr("id AS n", "'" + file.fileId() + "' AS _file_id", file.generation() + " AS _generation")
-                .coalesce(1)
-                .write()
-                .mode("overwrite")
-                .parquet(written.toUri().toString());
-        Path part = root.resolve(Layout.curated(unit, DAY, 0));
-        Files.createDirectories(part.getParent());
-        try (Stream<Path> files = Files.list(written)) {
-            Files.move(
-                    files.filter(each -> each.toString().endsWith(".parquet"))
-                            .findFirst()
-                            .orElseThrow(),
-                    part);
+                    String all = totals(history, row -> true);
+                    assertThat(askPostgres(publisher))
+                            .as("PostgreSQL: %s", history)
+                            .isEqualTo(all);
+                    assertThat(workbooks()).as("workbooks: %s", history).isEqualTo(months(history));
+                    assertThat(askAsANotebook(port)).as("notebook: %s", history).containsExactly(all);
+                    if (round > 0) {
+                        assertReports(spark.session(), contract, history, rule.equals("reject"));
+                    }
+                }
+            }
         }
-        Path ledger = root.resolve(Layout.ledger(unit));
-        Files.createDirectories(ledger.getParent());
-        Part named = new Part(Part.Kind.CURATED, Layout.curated(unit, DAY, 0), rows, Files.size(part));
-        Files.write(
-                ledger,
-                Ledger.lines(List.of(LedgerEntry.of(unit, file)
-                        .ranges(List.of(
-                                new RangeResult(0, 0, 9, new RowCounts(rows, rows, 0, 0), Map.of(), List.of(named))))
-                        .time(LedgerEntry.SEALED, Instant.parse("2026-01-02T03:04:05Z"))
-                        .build())));
     }
 
-    private static long count(int port, String question) {
+    private void assertReports(SparkSession spark, DatasetContract contract, RandomHistory history, boolean rejects)
+            throws IOException {
+        FormQueries all = report(spark, contract, Extent.ALL);
+        assertThat(all.result("totals").value(0, "totals"))
+                .as("report: %s", history)
+                .isEqualTo(totals(history, row -> true));
+        int replaced = history.stored().size() - history.current().size();
+        assertThat(all.result("rejects").rows()).as("rejects: %s", history).hasSize(rejects ? replaced : 0);
+        assertThat(all.result("omitted_rows").rows())
+                .as("omitted rows: %s", history)
+                .map(row -> row.getString(0) + " " + row.getLong(1))
+                .isEqualTo(replaced == 0 ? List.of() : List.of("replaced " + replaced));
+
+        Extent may = new Extent(
+                Optional.of(RandomHistory.MAY), Optional.of(RandomHistory.MAY.withDayOfMonth(31)), Optional.empty(), 1);
+        assertThat(report(spark, contract, may).result("totals").value(0, "totals"))
+                .as("report of May: %s", history)
+                .isEqualTo(totals(history, row -> row.month().equals("2026-05")));
+
+        Extent some = new Extent(Optional.empty(), Optional.empty(), Optional.of("a*"), 1);
+        assertThat(report(spark, contract, some).result("totals").value(0, "totals"))
+                .as("report of the files a*: %s", history)
+                .isEqualTo(totals(history, row -> row.file().startsWith("a")));
+    }
+
+    private static String totals(RandomHistory history, Predicate<Order> isWanted) {
+        List<Order> rows = history.current().stream().filter(isWanted).toList();
+        return rows.size() + " rows, sum "
+                + rows.stream().mapToLong(Order::amount).sum();
+    }
+
+    private static Map<String, String> months(RandomHistory history) {
+        Map<String, String> months = new TreeMap<>();
+        for (Order order : history.current()) {
+            months.put(
+                    order.month() + ".xlsx", totals(history, row -> row.month().equals(order.month())));
+        }
+        return months;
+    }
+
+    private void writeForm() throws IOException {
+        Path form = Files.createDirectory(folder.resolve("totals"));
+        Files.writeString(form.resolve("form.yaml"), "columns: {time: {type: time}}");
+        Files.writeString(form.resolve("totals.sql"), TOTALS + "rows");
+    }
+
+    private FormQueries report(SparkSession spark, DatasetContract contract, Extent extent) throws IOException {
+        FileSystem files = root().getFileSystem(spark.sparkContext().hadoopConfiguration());
+        List<LedgerEntry> entries = new CountingFiles(files, root()).all(contract.dataset());
+        FormFolder form = FormFolder.read(folder, "totals");
+        return new FormQueries(
+                spark,
+                root(),
+                new ReportSource(form, contract, contract.report().orElseThrow(), entries, extent, "en"));
+    }
+
+    private static String askPostgres(TestingPublisher publisher) throws SQLException {
+        try (Connection connection = publisher.connect();
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(TOTALS + TABLE)) {
+            row.next();
+            return row.getString(1);
+        }
+    }
+
+    /** The totals of each workbook with good rows, by its name. */
+    private Map<String, String> workbooks() throws IOException {
+        Map<String, String> totals = new TreeMap<>();
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(folder.resolve("outbox/shop-orders/rows"), "*.xlsx")) {
+            for (Path file : files) {
+                try (InputStream bytes = Files.newInputStream(file);
+                        XSSFWorkbook workbook = new XSSFWorkbook(bytes)) {
+                    Sheet sheet = workbook.getSheet("Rows");
+                    long sum = 0;
+                    for (int row = 1; row <= sheet.getLastRowNum(); row++) {
+                        sum += (long) sheet.getRow(row).getCell(3).getNumericCellValue();
+                        totals.put(String.valueOf(file.getFileName()), row + " rows, sum " + sum);
+                    }
+                }
+            }
+        }
+        return totals;
+    }
+
+    /** Asks through Spark Connect. */
+    private List<String> askAsANotebook(int port) throws IOException {
         ManagedChannel channel = ManagedChannelBuilder.forAddress("127.0.0.1", port)
                 .usePlaintext()
                 .build();
         try {
             Iterator<ExecutePlanResponse> answers = SparkConnectServiceGrpc.newBlockingStub(channel)
                     .executePlan(ExecutePlanRequest.newBuilder()
-                            .setSessionId(UUID.randomUUID().toString())
+                            .setSessionId(session)
                             .setUserContext(UserContext.newBuilder().setUserId("analyst"))
                             .setPlan(Plan.newBuilder()
                                     .setRoot(Relation.newBuilder()
-                                            .setSql(SQL.newBuilder().setQuery(question))))
+                                            .setSql(SQL.newBuilder().setQuery(TOTALS + TABLE))))
                             .build());
-            long rows = 0;
+            List<String> values = new ArrayList<>();
             while (answers.hasNext()) {
-                rows += answers.next().getArrowBatch().getRowCount();
+                ExecutePlanResponse.ArrowBatch batch = answers.next().getArrowBatch();
+                if (batch.getRowCount() > 0) {
+                    values.add(firstValue(batch));
+                }
             }
-            return rows;
+            return values;
         } finally {
             channel.shutdownNow();
         }
     }
 
-    @Test
-    void showsTheRowsThatCountNow() throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
+    private static String firstValue(ExecutePlanResponse.ArrowBatch batch) throws IOException {
+        try (RootAllocator memory = new RootAllocator();
+                ArrowStreamReader reader = new ArrowStreamReader(batch.getData().newInput(), memory)) {
+            reader.loadNextBatch();
+            return String.valueOf(reader.getVectorSchemaRoot().getVector(0).getObject(0));
         }
-        try (SharedSparkSession spark = NotebooksMain.start(Integer.toString(port))) {
-            CurrentRows rows = new CurrentRows(spark.session(), new org.apache.hadoop.fs.Path(root.toUri()));
-            seal(spark.session(), file(1), 5);
-            rows.refresh();
-            assertThat(count(port, "SELECT n FROM landfall.wells_north")).isEqualTo(5);
+    }
 
-            seal(spark.session(), file(2), 3);
-            rows.refresh();
-            assertThat(count(port, "SELECT n FROM landfall.wells_north")).isEqualTo(3);
-            assertThat(count(port, "SELECT n FROM landfall.wells_north WHERE n >= 1"))
-                    .isEqualTo(2);
+    private org.apache.hadoop.fs.Path root() {
+        return new org.apache.hadoop.fs.Path(folder.resolve("hdfs").toUri());
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return free.getLocalPort();
         }
     }
 }
