@@ -27,10 +27,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The whole bot and a real chat server. */
+@Execution(ExecutionMode.CONCURRENT)
 class BotInTheChatTest {
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final String SHA_256_OF_HELLO = "2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824";
@@ -199,9 +202,7 @@ class BotInTheChatTest {
         bot.database.change(transaction -> transaction.update("alter table incoming_update rename to away"));
         chat.sendAsUser(ChatServer.YOU, "/help");
         // The polling thread rests after a failed write only; a few more failures could not bring a poll that confirms.
-        Eventually.holds(() -> Thread.getAllStackTraces().entrySet().stream()
-                .filter(thread -> thread.getKey().getName().equals("poll"))
-                .anyMatch(thread -> List.of(thread.getValue()).toString().contains("Signal.await")));
+        Eventually.holds(bot::isPollingAtRest);
         assertThat(chat.pendingUpdates()).isEqualTo(1);
 
         bot.database.change(transaction -> transaction.update("alter table away rename to incoming_update"));

@@ -2,7 +2,6 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.database.Transaction;
 import io.landfall.bot.web.WebServer;
 import io.landfall.contract.layout.FileRef;
 import java.io.IOException;
@@ -21,8 +20,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Fifty people look through more than a hundred thousand files, each with a click a second. */
+@Isolated("It measures times.")
 class ManyReadersTest {
     private static final int READERS = 50;
     private static final int CLICKS = 10;
@@ -30,10 +31,17 @@ class ManyReadersTest {
     /** For the median, which is 15 ms on two quiet cores and minutes when a page reads all files. */
     private static final long MOST_MILLIS = 5_000;
 
-    /** Puts the added files into their lists, as {@link io.landfall.bot.file.FileGroup} defines them. */
-    private static final List<String> LISTS = List.of(
-            "update landed_file set in_attention = stage = 'FAILED' or rows_quarantined > 0,"
-                    + " in_working = stage = 'LANDED', in_stored = stage = 'SEALED'",
+    /** Adds files in forty datasets and all states, in the lists that {@link io.landfall.bot.file.FileGroup} defines. */
+    private static final List<String> MANY_FILES = List.of(
+            """
+            insert into landed_file (file_key, file_id, dataset, name, stage, finished_at, rows_read, rows_stored,
+              rows_quarantined, body, in_all, in_attention, in_working, in_stored)
+            select id || '-g1', id, 'dataset-' || n % 40, name, its_stage, finished_at, rows_read, rows_stored,
+              rejected, body, true, its_stage = 'FAILED' or rejected > 0, its_stage = 'LANDED', its_stage = 'SEALED'
+            from landed_file, (
+              select n, lpad(n::text, 16, '0') as id, case when n % 10 = 0 then 4 else 0 end as rejected,
+                case when n % 20000 = 1 then 'LANDED' when n % 50 = 0 then 'FAILED' else 'SEALED' end as its_stage
+              from generate_series(1, 131071) as n) as added""",
             "delete from file_count",
             "insert into file_count select dataset, count(*), count(*) filter (where in_attention),"
                     + " count(*) filter (where in_working), count(*) filter (where in_stored)"
@@ -51,12 +59,7 @@ class ManyReadersTest {
         try (LoneBot bot = new LoneBot(folder)) {
             FileRef file = TestEvents.file("weather.csv");
             bot.take(TestEvents.wholeWay(file));
-            bot.database.change(transaction -> {
-                for (int files = 1; files < 100_000; files *= 2) {
-                    doubleFiles(transaction, files);
-                }
-                LISTS.forEach(transaction::update);
-            });
+            bot.database.change(transaction -> MANY_FILES.forEach(transaction::update));
             List<String> pages = List.of(
                     "/",
                     "/?show=attention",
@@ -111,18 +114,5 @@ class ManyReadersTest {
                 BROWSER.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofString());
         assertThat(answer.statusCode()).isEqualTo(200);
         return (System.nanoTime() - begin) / 1_000_000;
-    }
-
-    /** Adds as many files as there are, in forty datasets and all states. */
-    private static void doubleFiles(Transaction transaction, int files) {
-        transaction.update(
-                "insert into landed_file (file_key, file_id, dataset, name, stage, finished_at, rows_read, rows_stored,"
-                        + " rows_quarantined, body, in_all, in_stored) select lpad(cast(seq + ? as varchar), 16, '0') || '-g1',"
-                        + " lpad(cast(seq + ? as varchar), 16, '0'), 'dataset-' || mod(seq, 40), name,"
-                        + " case when mod(seq, 20000) = 1 then 'LANDED' when mod(seq, 50) = 0 then 'FAILED'"
-                        + " else 'SEALED' end, finished_at, rows_read, rows_stored,"
-                        + " case when mod(seq, 10) = 0 then 4 else 0 end, body, in_all, in_stored from landed_file",
-                files,
-                files);
     }
 }

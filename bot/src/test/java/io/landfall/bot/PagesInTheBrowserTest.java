@@ -41,7 +41,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** The pages in a real browser. Pictures of them are left in {@code target/screenshots}. */
+/** The pages in a real browser. {@code -Dscreenshots} leaves pictures of them in {@code target/screenshots}. */
 final class PagesInTheBrowserTest {
     private static final String LONG = "recording of the long flight ".repeat(6) + "number 4711 & <b>more</b>.csv";
     private static final String HEBREW = "מדידות 2026.csv";
@@ -180,7 +180,6 @@ final class PagesInTheBrowserTest {
             browser.await("html[lang=" + language + "]");
             for (Map.Entry<String, String> page : pages.entrySet()) {
                 String name = page.getKey() + "-" + language;
-                browser.driver().executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
                 browser.size(1200, 900);
                 open(page.getValue());
                 assertThat(browser.isWiderThanItsWindow()).as(name).isFalse();
@@ -196,13 +195,15 @@ final class PagesInTheBrowserTest {
                 browser.screenshot(name + "-phone");
             }
         }
-        browser.driver().executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
+        browser.size(1200, 900);
         assertThat(browser.complaints(address("/"))).allMatch(line -> line.contains("/nothing"));
     }
 
+    @SuppressWarnings("deprecation")
     private static List<String> problems() {
+        // The pages have no frames. For frames, axe would open a window each time, and give it only a second to load.
         return new AxeBuilder()
-                .analyze(browser.driver()).getViolations().stream()
+                .setLegacyMode(true).analyze(browser.driver()).getViolations().stream()
                         .filter(rule -> SERIOUS.contains(rule.getImpact()))
                         .map(PagesInTheBrowserTest::problem)
                         .toList();

@@ -33,6 +33,7 @@ final class RunningBot implements AutoCloseable {
     private final Bot bot;
     private final TelegramApi api;
     private final PollUpdates polling;
+    private volatile Optional<Thread> poller = Optional.empty();
 
     private RunningBot(URI address, Path folder, Optional<MailAccount> mail) {
         // The events of the tests have just happened, whatever day it is.
@@ -69,7 +70,10 @@ final class RunningBot implements AutoCloseable {
         polling = new PollUpdates("local", address, bot.storeUpdates());
         bot.start(published::add);
         bot.talk(api, api, "landfall_local_bot");
-        bot.work("poll", polling::poll);
+        bot.work("poll", () -> {
+            poller = Optional.of(Thread.currentThread());
+            return polling.poll();
+        });
     }
 
     static RunningBot start(URI address, Path folder) {
@@ -91,6 +95,13 @@ final class RunningBot implements AutoCloseable {
                     .send(request, HttpResponse.BodyHandlers.ofString())
                     .body();
         }
+    }
+
+    /** Whether the thread that polls waits before it tries again. */
+    boolean isPollingAtRest() {
+        return poller.filter(
+                        thread -> List.of(thread.getStackTrace()).toString().contains("Signal.await"))
+                .isPresent();
     }
 
     void take(StageEvent... events) {

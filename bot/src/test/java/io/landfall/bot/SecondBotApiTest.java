@@ -44,7 +44,7 @@ class SecondBotApiTest {
         for (String file : List.of("package.json", "package-lock.json", "server.js")) {
             Files.write(INSTALLED.resolve(file), Files.readAllBytes(SOURCE.resolve(file)));
         }
-        run("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error");
+        run("npm", "ci", "--prefer-offline", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error");
         try (ServerSocket free = new ServerSocket(0)) {
             address = URI.create("http://127.0.0.1:" + free.getLocalPort() + "/");
         }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Databases of a real PostgreSQL, which all tests of a JVM share. */
 public final class TestDatabase {
     private static final Map<Path, String> DATABASES = new HashMap<>();
+    private static final Map<String, Path> OWNERS = new HashMap<>();
     private static @Nullable PostgresServer running;
 
     private TestDatabase() {}
@@ -29,11 +30,28 @@ public final class TestDatabase {
     /** JDBC URL of a database that belongs to a folder; the first call makes it. */
     public static synchronized String url(Path folder) {
         String name = DATABASES.computeIfAbsent(folder.toAbsolutePath(), key -> {
+            dropUnused();
             String made = "test" + DATABASES.size();
-            execute("CREATE DATABASE " + made + " TEMPLATE template_of_tests");
+            execute("CREATE DATABASE " + made + " TEMPLATE template_of_tests STRATEGY FILE_COPY");
+            OWNERS.put(
+                    made,
+                    Stream.iterate(key, Path::getParent)
+                            .filter(Files::exists)
+                            .findFirst()
+                            .orElseThrow());
             return made;
         });
         return url(server(), name);
+    }
+
+    /** A database ends with the temporary folder of its test, before its hundreds of files are written to the disk. */
+    private static void dropUnused() {
+        Map.copyOf(OWNERS).forEach((name, folder) -> {
+            if (Files.notExists(folder)) {
+                execute("DROP DATABASE " + name + " WITH (FORCE)");
+                OWNERS.remove(name);
+            }
+        });
     }
 
     /** Of the user that the URL names. */

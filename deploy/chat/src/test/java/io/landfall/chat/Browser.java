@@ -17,7 +17,6 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.openqa.selenium.By;
-import org.openqa.selenium.Dimension;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebDriver;
@@ -95,11 +94,16 @@ public final class Browser implements AutoCloseable {
                 .usingDriverExecutable(programs.driver().toFile())
                 .usingAnyFreePort()
                 .build();
-        ChromeDriver driver = new ChromeDriver(service, options);
+        Browser browser = new Browser(new ChromeDriver(service, options), profile);
+        browser.theme(dark ? "dark" : "light");
+        return browser;
+    }
+
+    /** Prefers {@code light} or {@code dark}. */
+    void theme(String scheme) {
         driver.executeCdpCommand(
                 "Emulation.setEmulatedMedia",
-                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
-        return new Browser(driver, profile);
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
     }
 
     /** The driver, for what the other methods don't do. */
@@ -112,9 +116,11 @@ public final class Browser implements AutoCloseable {
         await("body[data-chat=open]");
     }
 
-    /** Sets the size of the window. */
+    /** Sets the size of the page, as on a desktop. */
     public void size(int width, int height) {
-        driver.manage().window().setSize(new Dimension(width, height));
+        driver.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
     }
 
     /** An exact page size, also narrower than a window can be. */
@@ -200,8 +206,11 @@ public final class Browser implements AutoCloseable {
                 + " || (room !== null && room.scrollWidth > room.clientWidth)"));
     }
 
-    /** Leaves a picture in {@code target/screenshots}. */
+    /** Leaves a picture in {@code target/screenshots}, if the tests run with {@code -Dscreenshots}. */
     public void screenshot(String name) throws IOException {
+        if (!Boolean.getBoolean("screenshots")) {
+            return;
+        }
         Path folder = Files.createDirectories(Path.of("target", "screenshots"));
         Files.write(folder.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
     }

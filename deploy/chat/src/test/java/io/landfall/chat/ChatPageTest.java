@@ -19,7 +19,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** The page in a real browser. Pictures of it are left in {@code target/screenshots}. */
+/** The page in a real browser. {@code -Dscreenshots} leaves pictures of it in {@code target/screenshots}. */
 final class ChatPageTest {
     private static final String BUTTONS = "[[{\"text\":\"Show rejects\",\"callback_data\":\"rejects\"}]]";
 
@@ -50,7 +50,8 @@ final class ChatPageTest {
         browser = Objects.requireNonNull(running);
         chat = ChatServer.start(0, folder.resolve("chat-" + tests++), "local");
         bot = new BotClient(chat);
-        browser.size(1200, 980);
+        browser.size(1200, 840);
+        browser.theme("light");
     }
 
     @AfterEach
@@ -237,21 +238,19 @@ final class ChatPageTest {
         DayOfFiles.play(chat);
         browser.open(chat);
         look("light");
-        try (Browser dark = Browser.start(folder.resolve("dark"), true)) {
-            dark.size(1200, 980);
-            dark.open(chat);
-            lookAt(dark, "dark");
-            dark.phone(390, 844);
-            dark.open(chat);
-            lookAt(dark, "phone");
-            dark.await(".switch [data-user='2002']").click();
-            dark.await(".bot .text", "I don't know you");
-            lookAt(dark, "phone-guest");
-        }
+        browser.theme("dark");
+        browser.open(chat);
+        lookAt("dark");
+        browser.phone(390, 844);
+        browser.open(chat);
+        lookAt("phone");
+        browser.await(".switch [data-user='2002']").click();
+        browser.await(".bot .text", "I don't know you");
+        lookAt("phone-guest");
     }
 
     private void look(String name) throws IOException {
-        lookAt(browser, name);
+        lookAt(name);
         browser.scrollTo(".file");
         browser.screenshot(name + "-files");
         browser.scrollToTop();
@@ -262,12 +261,14 @@ final class ChatPageTest {
         browser.await("#input").clear();
     }
 
-    private void lookAt(Browser seen, String name) throws IOException {
-        seen.await(".row .text");
-        seen.settle();
-        seen.screenshot(name);
-        assertThat(seen.isWiderThanItsWindow()).as("%s: scrolls sideways", name).isFalse();
-        assertThat(seen.complaints(chat.address()))
+    private void lookAt(String name) throws IOException {
+        browser.await(".row .text");
+        browser.settle();
+        browser.screenshot(name);
+        assertThat(browser.isWiderThanItsWindow())
+                .as("%s: scrolls sideways", name)
+                .isFalse();
+        assertThat(browser.complaints(chat.address()))
                 .as("%s: the browser's complaints", name)
                 .isEmpty();
     }
