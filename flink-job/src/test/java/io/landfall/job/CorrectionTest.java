@@ -12,6 +12,7 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.job.correction.ExportRejects;
 import io.landfall.job.correction.ExportRejects.Written;
 import io.landfall.job.landing.Hdfs;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -242,6 +243,40 @@ class CorrectionTest {
                         "5|-7|1.0|@new",
                         "6|-7|1.0|+A1",
                         "7|-7|1.0| a\r\nb\rc\n\t\0 ");
+    }
+
+    @Test
+    void keepsTheUntouchedTextsOfAWorkbookAndNamesTheirLines() throws Exception {
+        job.drop(
+                "wells",
+                "texts.csv",
+                "№;Глубина;Место\nx;1;\"a\r\nb\"\nx;1; \t\7_x000D_ \nx;1;'=A1\n".getBytes(CYRILLIC));
+        LedgerEntry entry = job.closed("wells", "texts.csv", 1);
+        assertThat(new ExportRejects(Hdfs.connect(job.hdfs().root()))
+                        .first(entry)
+                        .rows())
+                .extracting(row -> row.line().orElseThrow())
+                .containsExactly(2L, 4L, 5L);
+
+        ByteArrayOutputStream corrected = new ByteArrayOutputStream();
+        try (InputStream in = Files.newInputStream(
+                        export("wells", "texts.csv", "texts").workbook());
+                XSSFWorkbook workbook = new XSSFWorkbook(in)) {
+            Sheet sheet = workbook.getSheetAt(0);
+            assertThat(sheet)
+                    .extracting(row -> text(row, NAME))
+                    .containsExactly("place", "a\r\nb", " \t\7_x000D_ ", "'=A1");
+            assertThat(sheet).extracting(row -> text(row, NAME + 1)).containsExactly("_line", "2", "4", "5");
+            for (int row = 1; row <= 3; row++) {
+                sheet.getRow(row).getCell(DEPTH - 1).setCellValue("7");
+            }
+            sheet.getRow(1).getCell(NAME).setCellValue("a\nb");
+            workbook.write(corrected);
+        }
+        job.drop("wells", "wells.rejects-texts.xlsx", corrected.toByteArray());
+
+        assertThat(stored(job.closed("wells", "texts.csv", 2)))
+                .containsExactly("1|7|1.0|a\r\nb", "2|7|1.0| \t\7_x000D_ ", "3|7|1.0|'=A1");
     }
 
     @Test

@@ -49,13 +49,17 @@ final class CorrectedTable {
      *
      * @param generation the generation of the file that the table was made from
      * @param texts by the names of those columns that the table still has
-     * @param isEscaped whether the table is CSV, in which formulas have a leading apostrophe
+     * @param isCsv whether the table is CSV, in which formulas have a leading apostrophe
      */
-    record Row(int generation, long row, Map<String, String> texts, boolean isEscaped) {
+    record Row(int generation, long row, Map<String, String> texts, boolean isCsv) {
         /** The text that a column has after the correction. */
         String text(String column, String previous) {
             String cell = texts.getOrDefault(column, previous);
-            return isEscaped ? FormulaEscape.unescape(cell, previous) : cell;
+            if (isCsv) {
+                return FormulaEscape.unescape(cell, previous);
+            }
+            // Spreadsheets may save the line breaks of cells that no one touched as LF.
+            return cell.equals(previous.replace("\r\n", "\n").replace('\r', '\n')) ? previous : cell;
         }
     }
 
