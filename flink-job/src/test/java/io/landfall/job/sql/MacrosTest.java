@@ -1,6 +1,7 @@
 package io.landfall.job.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.ContractSql;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ class MacrosTest {
                 CREATE VIEW result AS SELECT _row, rolling(x, 3, _row) AS rolling, rolling(x, 1, _row) AS same,
                   smooth(x, 4, _row) AS smooth, despike(x, 40, _row) AS despiked, mask(name, 2) AS masked,
                   section(left(name, 2), _row) AS section, left(name, 2) AS kind, is_first(name, _row) AS first,
-                  moment('2026-02-28', '23:59:59.5') AS moment
+                  moment('2026-02-28', '23:59:59.5') AS moment, despike(x, 3, 3, _row) AS narrow
                 FROM input""";
         run = SqlRun.of(
                 folder,
@@ -138,5 +139,50 @@ class MacrosTest {
     @Test
     void putsDayAndTimeTogether() throws Exception {
         assertThat(column("moment")).containsOnly("2026-02-28 23:59:59.5");
+    }
+
+    @Test
+    void despikesWithinTheGivenNumberOfRows() throws Exception {
+        assertThat(column("narrow")).isEqualTo(expected(row -> {
+            Double value = VALUES.get(row);
+            double near = median(around(row, 1, 1));
+            return value != null && Math.abs(value - near) > 3 ? Double.valueOf(near) : value;
+        }));
+    }
+
+    @Test
+    void advancesTheDayAtMidnight(@TempDir Path own) throws Exception {
+        String rows = """
+                1,2025-12-31,23:59:58
+                2,2025-12-31,23:59:57
+                3,2025-12-31,
+                4,2025-12-31,00:00:00
+                5,2025-12-31,22:00:00
+                6,2026-03-01,08:00:00
+                """;
+        assertThat(moments(own, rows))
+                .containsExactly(
+                        "2025-12-31 23:59:58",
+                        "2025-12-31 23:59:57",
+                        "null",
+                        "2026-01-01 00:00:00",
+                        "2026-01-01 22:00:00",
+                        "2026-03-01 08:00:00");
+    }
+
+    @Test
+    void refusesToPlaceMoreThanADay(@TempDir Path own) {
+        String rows = "1,2026-03-01,20:00:00\n2,2026-03-01,19:00:00\n3,2026-03-01,21:00:00\n";
+        assertThatThrownBy(() -> moments(own, rows)).hasMessageContaining("21:00:00 follows 19:00:00");
+    }
+
+    private static List<String> moments(Path own, String rows) throws Exception {
+        Path csv = Files.writeString(own.resolve("clocks.csv"), "_row,day,clock\n" + rows);
+        String sql = "CREATE VIEW result AS SELECT _row, moment(day, clock, _row) AS taken FROM input";
+        return SqlRun.of(own, csv, rows.lines().count(), new ContractSql(sql, List.of()), Map.of())
+                .read("taken::VARCHAR", SqlProcess.result(0), "_row")
+                .stream()
+                .map(row -> row.get(0))
+                .toList();
     }
 }
