@@ -75,7 +75,8 @@ class SecondBotApiTest {
         if ("true".equals(System.getenv("CI"))) {
             fail(missing);
         }
-        System.out.println("SKIPPED: the bot was not tried with another Bot API server: " + missing);
+        System.out.println("SKIPPED: the bot was not tried with another Bot API server: "
+                + missing.lines().findFirst().orElse("") + "; it needs the packages nodejs and npm");
         abort(missing);
     }
 

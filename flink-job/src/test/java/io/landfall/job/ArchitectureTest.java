@@ -14,7 +14,7 @@ class ArchitectureTest {
     private static final List<String> STAGES =
             List.of("arrival", "landing", "parsing", "validation", "preprocessing", "storage", "sql", "sealing");
 
-    private final JavaClasses classes = new ClassFileImporter()
+    private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("io.landfall.job");
 
@@ -30,7 +30,7 @@ class ArchitectureTest {
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage(later)
-                    .check(classes);
+                    .check(CLASSES);
         }
     }
 
@@ -43,7 +43,7 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(stages)
-                .check(classes);
+                .check(CLASSES);
     }
 
     @Test
@@ -54,7 +54,7 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.hadoop..")
-                .check(classes);
+                .check(CLASSES);
     }
 
     @Test
@@ -65,6 +65,6 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.apache.kafka..", "org.apache.flink.connector.kafka..")
-                .check(classes);
+                .check(CLASSES);
     }
 }

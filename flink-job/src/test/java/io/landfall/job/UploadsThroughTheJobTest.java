@@ -23,11 +23,13 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** 200 uploads that are slow, cut, overwritten or renamed midway, through the whole graph, in real time. */
+@Tag("long")
 class UploadsThroughTheJobTest {
     private static final long SEED = 20261121;
     private static final long SETTLE_MILLIS = 1_000;

@@ -8,9 +8,11 @@ import java.lang.management.ManagementFactory;
 import java.nio.channels.SeekableByteChannel;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Memory and time for an inbox with 1,000,000 files are within their limits. */
+@Tag("long")
 class MillionFilesTest {
     private static final int FILES = 1_000_000;
     private static final long MOST_BYTES_A_FILE = 64;

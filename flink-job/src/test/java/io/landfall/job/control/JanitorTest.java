@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,7 +41,6 @@ class JanitorTest {
     private static final Instant NOW = Instant.parse("2026-11-21T12:00:00Z");
     private static final Duration AGE = Duration.ofHours(24);
     private static final LocalDate DAY = LocalDate.of(2026, 11, 1);
-    private static final int STATES = 150;
 
     @TempDir
     Path folder;
@@ -52,7 +52,17 @@ class JanitorTest {
     /** Each file is written together with what the rules of the docs say of it, by hand and one kind at a time. */
     @Test
     void removesEveryPieceOfDebrisAndNothingElseWhateverTheState() throws IOException {
-        for (int seed = 1; seed <= STATES; seed++) {
+        sweepRandomStates(1, 15);
+    }
+
+    @Test
+    @Tag("long")
+    void doesSoInManyMoreStates() throws IOException {
+        sweepRandomStates(16, 150);
+    }
+
+    private void sweepRandomStates(int firstSeed, int lastSeed) throws IOException {
+        for (int seed = firstSeed; seed <= lastSeed; seed++) {
             root = Files.createDirectories(folder.resolve("state-" + seed));
             mustStay.clear();
             mustGo.clear();

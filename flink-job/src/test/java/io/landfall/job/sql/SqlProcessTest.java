@@ -130,15 +130,21 @@ class SqlProcessTest {
                 "CREATE VIEW a AS SELECT E'\\'; COPY (SELECT 1) TO $$FOLDER/evil$$; --'",
                 "ATTACH 'FOLDER/evil'",
                 "SET enable_external_access = true",
-                "CREATE VIEW result AS SELECT *, len(range(250000000)) AS n FROM input",
-                "CREATE VIEW result AS SELECT *, repeat('x', 4000000000) AS n FROM input",
                 "CREATE VIEW result AS SELECT *, 'other' AS _file_id FROM input",
                 "CREATE VIEW rejected AS SELECT _row, 'row ' || _row AS rule, '' AS message FROM input"
             })
-    void refusesWhatReachesOutOrTakesTooMuch(String sql) throws Exception {
-        SqlAnswer answer = run(sql.replace("FOLDER", shared.toString()), Duration.ofMinutes(1));
+    void refusesWhatReachesOut(String sql) throws Exception {
+        SqlAnswer answer = answer(sql.replace("FOLDER", shared.toString()), false);
         assertThat(answer.mistakes()).hasSize(1);
         assertThat(shared.resolve("evil")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"len(range(250000000))", "repeat('x', 4000000000)"})
+    void refusesWhatTakesTooMuchMemory(String term) throws Exception {
+        SqlAnswer answer = run("CREATE VIEW result AS SELECT *, " + term + " AS n FROM input", Duration.ofMinutes(1));
+
+        assertThat(answer.mistakes()).hasSize(1);
     }
 
     @ParameterizedTest
@@ -331,10 +337,10 @@ class SqlProcessTest {
 
     @Test
     void countsTheStoredRowsOfEachRange() throws Exception {
-        SqlAnswer answer = run(
+        SqlAnswer answer = answer(
                 "CREATE VIEW result AS SELECT * FROM input WHERE _row > 10;"
                         + " CREATE VIEW rejected AS SELECT _row, 'x' AS rule, '' AS message FROM input WHERE _row >= 999",
-                Duration.ofMinutes(1));
+                false);
         assertThat(answer.stored()).containsExactly(new Stored(0, List.of(), List.of(489L, 499L)));
     }
 
@@ -348,9 +354,9 @@ class SqlProcessTest {
 
     @Test
     void knowsTheValuesOfCompanions() throws Exception {
-        SqlAnswer answer = run(
+        SqlAnswer answer = answer(
                 "CREATE VIEW checks AS SELECT parameter('plan.site') = 'A' AS \"of A\", parameter('x') IS NULL AS none",
-                Duration.ofMinutes(1));
+                false);
         assertThat(answer.problems()).map(Message::english).containsExactly("of A", "none");
     }
 }

@@ -9,12 +9,11 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Runs SQL over rows that a test wrote as CSV, in a process as for a real file. */
+/** Runs SQL over rows that a test wrote as CSV. It does so in this process, which saves a start. */
 final class SqlRun {
     private static final FileRef FILE = new FileRef("flights", "0123456789abcdef", 1, "flight.csv");
 
@@ -34,20 +33,19 @@ final class SqlRun {
         Path input = Files.createDirectories(folder.resolve(SqlProcess.IN)).resolve("0.parquet");
         execute("COPY (SELECT *, 'f' AS _file_id, 1 AS _generation FROM read_csv('" + csv + "', nullstr='')) TO '"
                 + input + "'");
-        SqlAnswer answer = new SqlProcess(1L << 30, Duration.ofMinutes(2))
-                .run(
-                        folder,
-                        new SqlRequest(
-                                sql,
-                                List.of("0.parquet"),
-                                false,
-                                FILE,
-                                List.of(1L),
-                                rows,
-                                parameters,
-                                Map.of(),
-                                1L << 30,
-                                false));
+        SqlAnswer answer = SqlWork.answer(
+                folder,
+                new SqlRequest(
+                        sql,
+                        List.of("0.parquet"),
+                        false,
+                        FILE,
+                        List.of(1L),
+                        rows,
+                        parameters,
+                        Map.of(),
+                        1L << 30,
+                        false));
         if (!answer.mistakes().isEmpty()) {
             throw new AssertionError(answer.mistakes());
         }
