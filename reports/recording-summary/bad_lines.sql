@@ -1,1 +1,1 @@
-SELECT file, line, reason FROM rejects ORDER BY file, line LIMIT 100
+SELECT file, line, explanation AS reason FROM rejects ORDER BY file, line LIMIT 100

@@ -55,7 +55,7 @@
     @if(!file.firstRejects().isEmpty())
       <ul>
         @for(RejectedLine row : file.firstRejects())
-          <li>${texts.get("file.line", row.line())} <bdi>${texts.said(row.reason())}</bdi></li>
+          <li>${texts.get("file.line", row.line())} <bdi>${texts.said(row.coded())}</bdi></li>
         @endfor
       </ul>
     @endif
@@ -79,7 +79,7 @@
   @if(!file.notes().isEmpty())
     <h2>${texts.get("notes")}</h2>
     <ul>
-      @for(String note : file.notes())
+      @for(var note : file.notes())
         <li>${texts.said(note)}</li>
       @endfor
     </ul>

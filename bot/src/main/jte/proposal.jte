@@ -15,10 +15,10 @@
   @if(!proposed.questions().isEmpty())
     <form class="questions" data-send="/datasets/${proposed.dataset()}/propose">
       @for(ProposedContract.Question question : proposed.questions())
-        <label><span><bdi>${question.text()}</bdi></span>
+        <label><span><bdi>${texts.said(question.coded())}</bdi></span>
           <select name="answer" data-submit>
             @for(int place = 0; place < question.answers().size(); place++)
-              <option value="${place}" selected="${place == question.chosen()}">${question.answers().get(place)}</option>
+              <option value="${place}" selected="${place == question.chosen()}">${texts.said(question.codedAnswers().get(place))}</option>
             @endfor
           </select></label>
       @endfor
@@ -28,7 +28,7 @@
     <h2>${texts.get("proposal.rejects")}</h2>
     <ul>
       @for(RejectedLine row : proposed.rejects())
-        <li>${texts.get("file.line", row.line())} <bdi>${texts.said(row.reason())}</bdi></li>
+        <li>${texts.get("file.line", row.line())} <bdi>${texts.said(row.coded())}</bdi></li>
       @endfor
     </ul>
   @endif

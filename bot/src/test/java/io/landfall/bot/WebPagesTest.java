@@ -7,6 +7,7 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -86,6 +87,30 @@ class WebPagesTest {
         bot.database.change(transaction -> transaction.update("drop table file_count"));
         assertThat(get("/").statusCode()).isEqualTo(503);
         assertThat(get("/").body()).startsWith("The database does not answer now.");
+    }
+
+    @Test
+    void translatesMessagesButNoTextOfAUser() throws Exception {
+        String text = "all files are there";
+        FileRef file = TestEvents.file("faults.csv");
+        Message faults = Message.all(
+                List.of(Message.of("row.integer").with("column", "a").with("value", text), Message.text(text)));
+        Message missing =
+                Message.of("service.files.missing").with("due", "12:00").with("files", List.of(text));
+        bot.take(List.of(
+                StageEvent.ofFile(
+                        file, TestEvents.BEGIN, new EventData.FileFailed(file, "validation", "check", faults)),
+                new StageEvent(
+                        "missing",
+                        "job",
+                        StageEvent.BOT,
+                        TestEvents.BEGIN,
+                        0,
+                        new EventData.ServiceChanged("job", EventData.ServiceState.FAILING, missing))));
+
+        assertThat(get("/", "Accept-Language", "ru").body())
+                .contains("«a»: «all files are there» – не целое число; all files are there");
+        assertThat(get("/system", "Accept-Language", "ru").body()).contains("ожидались до 12:00: all files are there");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.landfall.collect;
 
+import io.landfall.contract.message.Message;
 import java.time.Duration;
 
 /** What came of a request to an API. */
@@ -13,16 +14,16 @@ sealed interface ApiAnswer {
      *
      * @param pause how long it wants to be left alone
      */
-    record Later(Duration pause, String why) implements ApiAnswer {}
+    record Later(Duration pause, Message why) implements ApiAnswer {}
 
     /**
      * It would refuse the same request again.
      *
      * @param status of HTTP; 0 if there was no answer
      */
-    record Refused(int status, String why) implements ApiAnswer {
+    record Refused(int status, Message why) implements ApiAnswer {
         /** Refuses without an answer. */
-        Refused(String why) {
+        Refused(Message why) {
             this(0, why);
         }
     }

@@ -5,6 +5,8 @@ import io.landfall.collect.ApiAnswer.Later;
 import io.landfall.collect.ApiAnswer.Refused;
 import io.landfall.collect.ApiSecrets.NoSecretException;
 import io.landfall.collect.PublicAddresses.NotPublicException;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.source.ApiRequest;
 import java.io.ByteArrayOutputStream;
@@ -57,8 +59,7 @@ final class ApiClient implements AutoCloseable {
     private static final int MOST_CONNECTIONS = 10_000;
 
     private static final int MOST_REDIRECTIONS = 5;
-    private static final String UNSAFE =
-            "secrets are only sent over https, or to hosts that " + Setting.API_HOSTS.variable() + " lists";
+    private static final Message UNSAFE = Message.of("collect.unsafe").with("setting", Setting.API_HOSTS.variable());
     private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
 
     private final CloseableHttpClient anywhere;
@@ -129,9 +130,11 @@ final class ApiClient implements AutoCloseable {
     ApiAnswer get(ApiRequest request, boolean json) {
         ApiAnswer answer = ask(request, json);
         if (answer instanceof Refused refused) {
-            return new Refused(refused.status(), secrets.hidden(refused.why()));
+            return new Refused(refused.status(), refused.why().mapTexts(secrets::hidden));
         }
-        return answer instanceof Later later ? new Later(later.pause(), secrets.hidden(later.why())) : answer;
+        return answer instanceof Later later
+                ? new Later(later.pause(), later.why().mapTexts(secrets::hidden))
+                : answer;
     }
 
     private ApiAnswer ask(ApiRequest request, boolean json) {
@@ -145,7 +148,7 @@ final class ApiClient implements AutoCloseable {
                 return new Refused(UNSAFE);
             }
             if (address.getHost() == null) {
-                return new Refused("the address has no host");
+                return new Refused(Message.of("collect.no-host"));
             }
             for (int steps = 0; steps <= MOST_REDIRECTIONS; steps++) {
                 boolean toFirst = first.equalsIgnoreCase(address.getRawAuthority())
@@ -160,24 +163,27 @@ final class ApiClient implements AutoCloseable {
                 address = address.resolve(step.next().get());
                 if (address.getHost() == null
                         || !String.valueOf(address.getScheme()).matches("https?")) {
-                    return new Refused("it redirects to something that is no address");
+                    return new Refused(Message.of("collect.bad-redirect"));
                 }
             }
-            return new Refused("it redirects again and again");
+            return new Refused(Message.of("collect.many-redirects"));
         } catch (NoSecretException e) {
-            return new Refused(String.valueOf(e.getMessage()));
+            return new Refused(e.coded());
         } catch (NotPublicException e) {
-            return new Refused(e.getMessage() + " is in a private network; the admin can allow it with "
-                    + Setting.API_HOSTS.variable());
+            return new Refused(Message.of("collect.private-host")
+                    .with("host", e.getMessage())
+                    .with("setting", Setting.API_HOSTS.variable()));
         } catch (IllegalArgumentException e) {
             // The exception's message would have the secrets of the address.
-            return new Refused("the address, or one that it redirects to, has a character that must be escaped, such as"
-                    + " %7C for |");
+            return new Refused(Message.of("collect.bad-address"));
         } catch (IOException e) {
             return new Later(
                     Duration.ZERO,
-                    host + " does not answer: "
-                            + ErrorText.of(String.valueOf(e.getMessage()).getBytes(StandardCharsets.UTF_8)));
+                    Message.of("collect.no-answer")
+                            .with("host", host)
+                            .with(
+                                    "error",
+                                    ErrorText.of(String.valueOf(e.getMessage()).getBytes(StandardCharsets.UTF_8))));
         }
     }
 
@@ -211,7 +217,7 @@ final class ApiClient implements AutoCloseable {
         int status = response.getCode();
         if (status >= 300 && status < 400 && response.getFirstHeader(HttpHeaders.LOCATION) != null) {
             return new Step(
-                    new Refused(""),
+                    new Refused(Message.NONE),
                     Optional.of(response.getFirstHeader(HttpHeaders.LOCATION).getValue()));
         }
         boolean good = status >= 200 && status < 300;
@@ -220,11 +226,13 @@ final class ApiClient implements AutoCloseable {
         if (good) {
             return Step.of(
                     body.length > limit
-                            ? new Refused("the answer is longer than " + (limit >> 20) + " MB; ask for less at once")
+                            ? new Refused(Message.of("collect.long-answer").with("megabytes", limit >> 20))
                             : new Content(body));
         }
         String text = ErrorText.of(body);
-        String why = "status " + status + (text.isEmpty() ? "" : ": " + text);
+        Message why = Message.of("collect.status")
+                .with("status", status)
+                .with("cause", Phrases.cause(Message.text(text).ifAny()));
         boolean later = status >= 500 || status == 408 || status == 425 || status == 429;
         return Step.of(later ? new Later(pause(response), why) : new Refused(status, why));
     }

@@ -1,5 +1,6 @@
 package io.landfall.collect;
 
+import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.source.ApiSource;
@@ -29,8 +30,16 @@ final class ApiSecrets {
     static final class NoSecretException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        private NoSecretException(String message) {
-            super(message);
+        private final Message coded;
+
+        private NoSecretException(Message message) {
+            super(message.english());
+            this.coded = message;
+        }
+
+        /** The message for any language. */
+        Message coded() {
+            return coded;
         }
     }
 
@@ -79,8 +88,10 @@ final class ApiSecrets {
         for (String variable : template.variables()) {
             if (secret(variable, host) == null) {
                 String name = variable.substring(ApiSource.SECRET.length());
-                throw new NoSecretException("there is no secret '" + name + "' for " + host + "; the admin adds it to "
-                        + Setting.API_SECRETS.variable() + " as " + name + "@" + host + "=…");
+                throw new NoSecretException(Message.of("collect.no-secret")
+                        .with("name", name)
+                        .with("host", host)
+                        .with("setting", Setting.API_SECRETS.variable()));
             }
         }
         return template.fill(variable -> {

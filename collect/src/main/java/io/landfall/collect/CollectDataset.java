@@ -3,6 +3,7 @@ package io.landfall.collect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.source.ApiRequest;
 import io.landfall.contract.source.ApiSource;
 import io.landfall.contract.source.ApiSource.Piece;
@@ -85,7 +86,7 @@ final class CollectDataset implements Runnable {
     private void note(Exception problem) throws InterruptedException {
         failed = true;
         try {
-            obstacle.met(UntrustedText.line(String.valueOf(problem.getMessage()), LONGEST_NOTE));
+            obstacle.met(Message.text(UntrustedText.line(String.valueOf(problem.getMessage()), LONGEST_NOTE)));
         } catch (IOException e) {
             LOG.debug("HDFS does not answer", e); // then others report that
         }

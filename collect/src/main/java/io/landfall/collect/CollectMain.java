@@ -134,7 +134,7 @@ public final class CollectMain {
     /** What is wrong with an API no longer matters when its contract is gone. */
     private void removeOldNotes() throws IOException, InterruptedException {
         for (String note : files.names(Layout.UNCOLLECTED)) {
-            if (!running.containsKey(note)) {
+            if (running.keySet().stream().noneMatch(name -> note.equals(name + Obstacle.SUFFIX))) {
                 files.hdfs().delete(Layout.UNCOLLECTED + "/" + note);
             }
         }

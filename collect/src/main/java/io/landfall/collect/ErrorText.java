@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +55,7 @@ final class ErrorText {
     static Optional<ApiAnswer> ofJson(byte[] document) {
         try (JsonParser parser = new JsonFactory().createParser(document)) {
             if (parser.nextToken() == null) {
-                return Optional.of(new ApiAnswer.Later(Duration.ZERO, "the answer is empty"));
+                return Optional.of(new ApiAnswer.Later(Duration.ZERO, Message.of("collect.empty-answer")));
             }
             do {
                 parser.skipChildren();
@@ -63,9 +64,10 @@ final class ErrorText {
         } catch (JacksonException e) {
             if (e instanceof JsonEOFException
                     || (e.getLocation() != null && e.getLocation().getByteOffset() >= document.length)) {
-                return Optional.of(new ApiAnswer.Later(Duration.ZERO, "the answer ends too early"));
+                return Optional.of(new ApiAnswer.Later(Duration.ZERO, Message.of("collect.cut-answer")));
             }
-            return Optional.of(new ApiAnswer.Refused("the answer is not JSON: " + of(document)));
+            return Optional.of(
+                    new ApiAnswer.Refused(Message.of("collect.no-json").with("text", of(document))));
         } catch (IOException e) {
             throw new IllegalStateException("bytes in memory can be read", e);
         }

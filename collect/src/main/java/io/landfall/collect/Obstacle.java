@@ -1,9 +1,10 @@
 package io.landfall.collect;
 
 import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,10 +14,13 @@ final class Obstacle {
     /** A note counts for two minutes. */
     private static final Duration BETWEEN_NOTES = Duration.ofSeconds(30);
 
+    /** Ends the name of a note. */
+    static final String SUFFIX = ".json";
+
     private final WebHdfs hdfs;
     private final String dataset;
     private final Clock clock;
-    private String text = "";
+    private Message text = Message.NONE;
     private Instant notedAt = Instant.MIN;
     private boolean mayBeThere = true;
 
@@ -28,11 +32,11 @@ final class Obstacle {
 
     /** What it is; empty if there is none. */
     String text() {
-        return text;
+        return text.english();
     }
 
     /** Something is wrong. */
-    void met(String problem) throws IOException, InterruptedException {
+    void met(Message problem) throws IOException, InterruptedException {
         if (!text.equals(problem)) {
             text = problem;
             notedAt = Instant.MIN;
@@ -42,7 +46,7 @@ final class Obstacle {
 
     /** The API answers. */
     void passed() throws IOException, InterruptedException {
-        text = "";
+        text = Message.NONE;
         if (mayBeThere) {
             hdfs.delete(path());
             mayBeThere = false;
@@ -53,13 +57,17 @@ final class Obstacle {
     void note() throws IOException, InterruptedException {
         Instant now = clock.instant();
         if (!text.isEmpty() && (notedAt.equals(Instant.MIN) || now.isAfter(notedAt.plus(BETWEEN_NOTES)))) {
-            hdfs.replace(path(), (dataset + ": " + text + ".").getBytes(StandardCharsets.UTF_8));
+            hdfs.replace(
+                    path(),
+                    Json.bytes(Message.of("collect.obstacle")
+                            .with("dataset", dataset)
+                            .with("problem", text)));
             notedAt = now;
             mayBeThere = true;
         }
     }
 
     private String path() {
-        return Layout.UNCOLLECTED + "/" + dataset;
+        return Layout.UNCOLLECTED + "/" + dataset + SUFFIX;
     }
 }

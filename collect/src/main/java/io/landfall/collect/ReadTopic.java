@@ -3,6 +3,7 @@ package io.landfall.collect;
 import io.landfall.collect.MessageRange.Read;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.schedule.SteadyTime;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.source.CollectedInput;
@@ -174,7 +175,7 @@ final class ReadTopic {
             Thread.interrupted();
             throw new InterruptedException("stopped while Kafka was asked");
         } catch (KafkaException e) {
-            obstacle.met("Kafka at " + broker + " does not answer");
+            obstacle.met(Message.of("collect.kafka-down").with("broker", broker));
             throw new IOException("Kafka at " + broker + " does not answer: " + e.getMessage(), e);
         }
     }
@@ -184,7 +185,7 @@ final class ReadTopic {
         List<PartitionInfo> partitions = consumer.partitionsFor(source.topic());
         if (partitions == null || partitions.isEmpty()) {
             if (SteadyTime.now().isAfter(begun.plus(UNTIL_MISSED))) {
-                obstacle.met("there is no topic " + source.topic());
+                obstacle.met(Message.of("collect.no-topic").with("topic", source.topic()));
             }
             return false;
         }
@@ -201,8 +202,7 @@ final class ReadTopic {
             identity.forget();
         }
         if (identity.hasChanged()) {
-            obstacle.met(
-                    "the topic " + source.topic() + " was made anew since it was read; give the new one another name");
+            obstacle.met(Message.of("collect.topic-replaced").with("topic", source.topic()));
             return false;
         }
         Map<TopicPartition, Long> begins = consumer.beginningOffsets(all);
@@ -212,8 +212,9 @@ final class ReadTopic {
                 begin(partition.partition(), ends.getOrDefault(partition, 0L));
             }
             if (next(partition) > ends.getOrDefault(partition, 0L)) {
-                obstacle.met("the topic " + source.topic() + " was made anew: it ends before offset " + next(partition)
-                        + ", up to which it was read; give the new one another name");
+                obstacle.met(Message.of("collect.topic-shorter")
+                        .with("topic", source.topic())
+                        .with("offset", next(partition)));
                 return false;
             }
         }

@@ -1,6 +1,7 @@
 package io.landfall.collect;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.Setting;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ final class RunWindow implements Runnable {
         try {
             while (true) {
                 long begin = System.nanoTime();
-                String end = runOnce();
+                Message end = runOnce();
                 wait = System.nanoTime() - begin > LONG_RUN_NANOS ? FIRST_WAIT_MILLIS : wait;
                 LOG.warn("{}: {}; next try in {} ms", contract.dataset(), end, wait);
                 note(end);
@@ -61,18 +62,18 @@ final class RunWindow implements Runnable {
     }
 
     /** Runs the process; returns why it ended. */
-    private String runOnce() throws InterruptedException {
+    private Message runOnce() throws InterruptedException {
         Process process;
         try {
             process = start();
         } catch (IOException e) {
-            return "can't make figures of its window: " + e.getMessage();
+            return Message.of("collect.window-failed").with("error", e.getMessage());
         }
         try {
             while (!process.waitFor(LONG_RUN_NANOS, TimeUnit.NANOSECONDS)) {
                 passed();
             }
-            return "the process that makes figures of its window ended with code " + process.exitValue();
+            return Message.of("collect.window-ended").with("exitCode", process.exitValue());
         } finally {
             process.destroyForcibly().waitFor();
         }
@@ -104,7 +105,7 @@ final class RunWindow implements Runnable {
         }
     }
 
-    private void note(String problem) throws InterruptedException {
+    private void note(Message problem) throws InterruptedException {
         try {
             obstacle.met(problem);
         } catch (IOException e) {

@@ -78,7 +78,9 @@ final class SchemaRegistry {
             throw new UnreadableMessageException("the registry has no schema " + id);
         }
         if (!(answer instanceof Content content)) {
-            String why = answer instanceof Refused refused ? refused.why() : ((Later) answer).why();
+            String why = answer instanceof Refused refused
+                    ? refused.why().english()
+                    : ((Later) answer).why().english();
             throw new IOException("the schema registry gives no schema " + id + ": " + why);
         }
         Schema schema = AvroMessages.schema(

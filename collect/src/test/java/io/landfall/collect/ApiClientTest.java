@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.landfall.collect.ApiAnswer.Content;
 import io.landfall.collect.ApiAnswer.Later;
 import io.landfall.collect.ApiAnswer.Refused;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.source.ApiRequest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -88,9 +90,9 @@ class ApiClientTest {
         path("/b", 403, Map.of(), "<html><body><h1>No</h1> entry</body></html>");
         path("/c", 404, Map.of(), "{\"error\":{\"code\":7,\"message\":\"no such thing\"}}");
         path("/d", 422, Map.of(), "{\"detail\":[{\"loc\":[\"q\"],\"msg\":\"field required\"}]}");
-        assertThat(get("/a")).isEqualTo(new Refused(400, "status 400: Parameter 'place' is missing"));
-        assertThat(get("/b")).isEqualTo(new Refused(403, "status 403: No entry"));
-        assertThat(get("/c")).isEqualTo(new Refused(404, "status 404: no such thing"));
+        assertAnswer(get("/a"), new Refused(400, Message.text("status 400: Parameter 'place' is missing")));
+        assertAnswer(get("/b"), new Refused(403, Message.text("status 403: No entry")));
+        assertAnswer(get("/c"), new Refused(404, Message.text("status 404: no such thing")));
         assertThat(get("/d")).isInstanceOf(Refused.class);
     }
 
@@ -99,9 +101,9 @@ class ApiClientTest {
         path("/a", 429, Map.of("Retry-After", "7"), "slow down");
         path("/b", 503, Map.of("Retry-After", "Fri, 31 Dec 9999 23:59:59 GMT"), "");
         path("/c", 500, Map.of("Retry-After", "soon"), "");
-        assertThat(get("/a")).isEqualTo(new Later(Duration.ofSeconds(7), "status 429: slow down"));
-        assertThat(get("/b")).isEqualTo(new Later(Duration.ofHours(1), "status 503"));
-        assertThat(get("/c")).isEqualTo(new Later(Duration.ZERO, "status 500"));
+        assertAnswer(get("/a"), new Later(Duration.ofSeconds(7), Message.text("status 429: slow down")));
+        assertAnswer(get("/b"), new Later(Duration.ofHours(1), Message.text("status 503")));
+        assertAnswer(get("/c"), new Later(Duration.ZERO, Message.text("status 500")));
     }
 
     @Test
@@ -111,9 +113,9 @@ class ApiClientTest {
         path("/comma", 200, Map.of(), "{\"a\": [1,");
         path("/html", 200, Map.of(), "<html>Welcome</html>");
         assertThat(get("/cut")).isInstanceOf(Later.class);
-        assertThat(get("/half")).isEqualTo(new Later(Duration.ZERO, "the answer ends too early"));
-        assertThat(get("/comma")).isEqualTo(new Later(Duration.ZERO, "the answer ends too early"));
-        assertThat(get("/html")).isEqualTo(new Refused("the answer is not JSON: Welcome"));
+        assertAnswer(get("/half"), new Later(Duration.ZERO, Message.text("the answer ends too early")));
+        assertAnswer(get("/comma"), new Later(Duration.ZERO, Message.text("the answer ends too early")));
+        assertAnswer(get("/html"), new Refused(Message.text("the answer is not JSON: Welcome")));
     }
 
     @Test
@@ -129,7 +131,8 @@ class ApiClientTest {
         });
         assertThat(get("/"))
                 .isInstanceOfSatisfying(
-                        Refused.class, refused -> assertThat(refused.why()).contains("longer than 16 MB"));
+                        Refused.class,
+                        refused -> assertThat(refused.why().english()).contains("longer than 16 MB"));
         assertThat(sent.get()).as("MB that were sent").isLessThan(200);
     }
 
@@ -141,7 +144,8 @@ class ApiClientTest {
         try (ApiClient client = new ApiClient(List.of("127.0.0.1:1"), ApiSecrets.of(""), Duration.ofSeconds(20))) {
             assertThat(client.get(request("http://" + name + ":" + port + "/", Map.of()), true))
                     .isInstanceOfSatisfying(
-                            Refused.class, refused -> assertThat(refused.why()).contains("private network"));
+                            Refused.class,
+                            refused -> assertThat(refused.why().english()).contains("private network"));
         }
         assertThat(seen).isEmpty();
     }
@@ -159,7 +163,7 @@ class ApiClientTest {
         path("/there", 200, Map.of(), "[]");
         assertThat(get("/out")).isInstanceOf(Refused.class);
         assertThat(get("/file")).isInstanceOf(Refused.class);
-        assertThat(get("/round")).isEqualTo(new Refused("it redirects again and again"));
+        assertAnswer(get("/round"), new Refused(Message.text("it redirects again and again")));
         assertThat(get("/in")).isInstanceOf(Content.class);
         assertThat(seen).noneMatch(request -> request.startsWith("/secret"));
     }
@@ -175,7 +179,7 @@ class ApiClientTest {
             assertThat(client.get(request("http://localhost:1/?k={secret.key}", Map.of()), true))
                     .isInstanceOfSatisfying(
                             Refused.class,
-                            refused -> assertThat(refused.why())
+                            refused -> assertThat(refused.why().english())
                                     .contains("no secret 'key' for localhost")
                                     .doesNotContain("a b"));
         }
@@ -198,5 +202,13 @@ class ApiClientTest {
             })
     void knowsOtherAddresses(String address) throws UnknownHostException {
         assertThat(PublicAddresses.isPublic(InetAddress.getByName(address))).isFalse();
+    }
+
+    private static void assertAnswer(ApiAnswer actual, ApiAnswer expected) {
+        assertThat(actual)
+                .hasSameClassAs(expected)
+                .usingRecursiveComparison()
+                .withComparatorForType(Comparator.comparing(Message::english), Message.class)
+                .isEqualTo(expected);
     }
 }

@@ -110,12 +110,18 @@ class CorrectionTest {
         Written written = export("wells", "куст 2026.csv", "out");
         assertThat(written.rows()).isEqualTo(500);
         assertThat(written.notInWorkbook()).isZero();
+        assertThat(written.csv()).content().contains("is not a number such as 12,5; 'Место': the value is missing");
+        assertThat(RunningJob.query(
+                        "SELECT unnest(coded ->> '$.values.messages[*].code'), unnest(coded ->> '$.values.messages[*].values.column') FROM "
+                                + job.parquet(first, Part.Kind.QUARANTINE) + " WHERE _row = 12"))
+                .containsExactly("row.number|Глубина", "row.required|Место");
 
         Path corrected = folder.resolve("wells.rejects (1).xlsx");
         Map<String, String> file =
                 Map.of("dataset", "wells", "fileId", first.file().fileId());
         Map<String, String> workbookOfFile = new TreeMap<>(file);
         workbookOfFile.put("workbook", "true");
+        workbookOfFile.put("language", "ru");
         CommandFiles.send(job.commands(), "workbook", "rejects", workbookOfFile);
         RunningJob.await("the workbook", () -> !answers("workbook").isEmpty());
         assertThat(answers("workbook")).containsExactly("500 rejected rows of куст 2026.csv");
@@ -129,8 +135,8 @@ class CorrectionTest {
             assertThat(text(sheet.getRow(1), DEPTH)).isEqualTo("глубоко; \"очень\"");
             assertThat(text(sheet.getRow(2), 3)).isEqualTo("depth, place");
             assertThat(text(sheet.getRow(2), 5))
-                    .contains("'Глубина': 'глубоко; \"очень\"' is not a number")
-                    .contains("'Место': the value is missing");
+                    .isEqualTo(
+                            "«Глубина»: «глубоко; \"очень\"» – не число вида 12,5; «Место»: значения нет, а контракт его требует");
             for (int line = 1; line <= 400; line++) {
                 sheet.getRow(line).getCell(DEPTH).setCellValue("0," + line);
                 sheet.getRow(line).getCell(NAME).setCellValue("Озеро " + line);

@@ -14,6 +14,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.TableSample;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.contract.store.ProposedContract.Question;
@@ -184,8 +185,10 @@ class LiveContractsTest {
         waitsFor("guests.csv");
         ProposedContract first = proposed(hdfs);
         assertThat(first.questions())
-                .containsExactly(
-                        new Question("How does 01/02/2026 begin?", List.of("with the day", "with the month"), 1));
+                .containsExactly(new Question(
+                        Message.of("draft.date-order").with("example", "01/02/2026"),
+                        List.of(Message.of("draft.date-order.day"), Message.of("draft.date-order.month")),
+                        1));
         assertThat(first.sample().rows())
                 .containsExactly(
                         List.of("Oslo", "2026-01-02", "12", "true"), List.of("Riga", "2026-02-02", "", "false"));

@@ -3,6 +3,7 @@ package io.landfall.publish;
 import io.landfall.contract.current.KeyRule;
 import io.landfall.contract.dataset.PublishRules.Kept;
 import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.Part;
 import java.io.IOException;
 import java.sql.PreparedStatement;
@@ -82,6 +83,7 @@ final class ReplacedRows {
         }
         return Optional.of("(SELECT _file_id, _generation, _row, NULL::BIGINT AS line, '"
                 + String.join(", ", rule.columns()) + "' AS \"column\", _key AS value, '" + KeyRule.REASON
-                + "' AS reason, NULL::VARCHAR AS raw FROM replaced WHERE _month = '" + month + "')");
+                + "' AS reason, '" + Json.mapper().writeValueAsString(KeyRule.CODED_REASON)
+                + "' AS coded, NULL::VARCHAR AS raw FROM replaced WHERE _month = '" + month + "')");
     }
 }

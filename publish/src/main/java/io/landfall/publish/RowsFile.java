@@ -3,8 +3,8 @@ package io.landfall.publish;
 import io.landfall.contract.dataset.PublishRules.Kind;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.StoredReason;
 import io.landfall.contract.text.FormulaEscape;
-import io.landfall.contract.text.KnownMessages;
 import io.landfall.publish.table.RowsWorkbook;
 import io.landfall.publish.table.RowsWorkbook.Heading;
 import java.io.IOException;
@@ -187,9 +187,11 @@ final class RowsFile {
                 headings.add(new Heading(isRussian ? "Строка файла" : "Line"));
                 headings.add(new Heading(isRussian ? "Столбец" : "Column"));
                 headings.add(new Heading(isRussian ? "Значение" : "Value"));
-                headings.add(new Heading(isRussian ? "Причина" : "Reason", KnownMessages.in(language)::translate));
+                headings.add(new Heading(isRussian ? "Причина" : "Reason", this::reason));
                 headings.add(new Heading(isRussian ? "Запись" : "Record"));
-                String cells = (isOfMany ? "_name, " : "") + "line, \"column\", value, reason, raw";
+                String coded = parts.columns(rejected).containsKey("coded") ? "coded" : "NULL"; // parts of 1.0 lack it
+                String cells = (isOfMany ? "_name, " : "") + "line, \"column\", value, concat(" + coded
+                        + ", chr(10), reason), raw";
                 try (PreparedStatement select =
                                 parts.duckdb().prepareStatement(select(cells, rejected, "_name, _row"));
                         ResultSet rows = select.executeQuery()) {
@@ -232,6 +234,13 @@ final class RowsFile {
 
     private String names() {
         return columns.keySet().stream().map(RowTables::quoted).collect(Collectors.joining(", "));
+    }
+
+    /** A reason in the workbook's language, from a line of JSON and the English text. */
+    private String reason(String stored) {
+        int end = stored.indexOf('\n');
+        return StoredReason.read(stored.substring(end + 1), stored.substring(0, end))
+                .in(language);
     }
 
     private static String select(String cells, String from, String order) {

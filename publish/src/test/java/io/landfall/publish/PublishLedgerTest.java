@@ -261,6 +261,7 @@ class PublishLedgerTest extends PublishedRowsFixture {
             assertThat(row.getCell(4).getLocalDateTimeCellValue()).isEqualTo("2026-02-28T01:02:03");
             Row rejected = workbook.getSheet("Отклонённые").getRow(1);
             assertThat(rejected.getCell(0).getNumericCellValue()).isEqualTo(3);
+            assertThat(rejected.getCell(3).getStringCellValue()).isEqualTo("no number");
             assertThat(rejected.getCell(4).getStringCellValue()).isEqualTo("a,x");
         }
 
@@ -282,6 +283,39 @@ class PublishLedgerTest extends PublishedRowsFixture {
                             .map(file -> file.getFileName().toString()))
                     .containsExactlyInAnyOrder(".published.json", "may.parquet");
         }
+    }
+
+    @Test
+    void publishesRejectedRowsWithAndWithoutCodesTogether(@TempDir Path outbox) throws Exception {
+        publish(1, "{files: [xlsx], month: day}");
+        String english = "'a': 'all files are there' is not an integer; 'b': 'y' is not an integer";
+        String cell = "all files are there' is not an integer; 'b': 'y";
+        String coded = "{\"code\":\"row.integer\",\"values\":{\"column\":\"a\",\"value\":\"" + cell + "\"}}";
+        sealWithReject("a-old.csv", "$$" + english + "$$ AS reason");
+        sealWithReject("b-new.csv", "$$" + english + "$$ AS reason, $$" + coded + "$$ AS coded");
+
+        assertThat(round()).isEqualTo(2);
+        writeFiles(outbox, "ru");
+
+        try (XSSFWorkbook workbook =
+                new XSSFWorkbook(outbox.resolve("wells-north/rows/2026-02.xlsx").toFile())) {
+            assertThat(workbook.getSheet("Отклонённые"))
+                    .map(row -> row.getCell(4).getStringCellValue())
+                    .containsExactly(
+                            "Причина",
+                            "«a»: «all files are there» – не целое число; «b»: «y» – не целое число",
+                            "«a»: «" + cell + "» – не целое число");
+        }
+    }
+
+    private void sealWithReject(String name, String reason) throws Exception {
+        FileRef file = file(name, 1);
+        Part rejects = part(
+                Part.Kind.QUARANTINE,
+                Layout.quarantine(UnitRef.of(file), DAY, 0),
+                "SELECT " + of(file) + ", 2::BIGINT AS _row, 3::BIGINT AS line, 'a' AS \"column\", 'type' AS rule,"
+                        + " 'x' AS value, 'x,y' AS raw, 'a:type' AS faults, " + reason);
+        seal(file, rows(file, "DATE '2026-02-01' AS day"), rejects);
     }
 
     @Test

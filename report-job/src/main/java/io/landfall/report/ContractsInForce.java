@@ -2,6 +2,7 @@ package io.landfall.report;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.report.form.ReportRefusedException;
@@ -30,8 +31,7 @@ final class ContractsInForce implements Contracts {
                 return contract;
             }
         }
-        throw new ReportRefusedException(
-                "no dataset has the form " + form + " in its contract; name one with --dataset");
+        throw new ReportRefusedException(Message.of("report.form-unused").with("form", form));
     }
 
     @Override
@@ -40,15 +40,18 @@ final class ContractsInForce implements Contracts {
                 store.current().map(ContractSet::contracts).orElse(Map.of());
         String sha256 = inForce.get(dataset);
         if (sha256 == null) {
-            String known = inForce.isEmpty() ? "none" : String.join(", ", inForce.keySet());
+            Message known = inForce.isEmpty()
+                    ? Message.of("report.no-datasets")
+                    : Message.of("common.list").with("items", inForce.keySet());
             boolean isName = dataset.matches("[a-z][a-z0-9-]{0,63}");
-            throw new ReportRefusedException(
-                    "there is no dataset " + (isName ? dataset : "of that name") + "; there are " + known);
+            throw new ReportRefusedException(Message.of("report.unknown-dataset")
+                    .with("dataset", isName ? Message.text(dataset) : Message.of("report.that-name"))
+                    .with("known", known));
         }
         try {
             return store.contract(dataset, sha256);
         } catch (InvalidContractException e) {
-            throw new ReportRefusedException(String.valueOf(e.getMessage()), e);
+            throw new ReportRefusedException(Message.text(String.valueOf(e.getMessage())), e);
         }
     }
 }

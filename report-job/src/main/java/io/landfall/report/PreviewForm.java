@@ -6,6 +6,7 @@ import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.form.InvalidFormException;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
 import io.landfall.report.font.Typeface;
@@ -149,9 +150,13 @@ final class PreviewForm implements Callable<Integer> {
         LedgerEntry entry = sealed.stream()
                 .filter(one -> one.file().name().contains(file))
                 .max(Comparator.comparing(LedgerEntry::sealedAt))
-                .orElseThrow(() -> new ReportRefusedException("no file of " + contract.dataset()
-                        + (file.isEmpty() ? "" : " with " + file + " in its name")
-                        + " is stored; put one into the inbox, or name another dataset with --dataset"));
+                .orElseThrow(() -> new ReportRefusedException(Message.of("report.preview.no-file")
+                        .with("dataset", contract.dataset())
+                        .with(
+                                "name",
+                                file.isEmpty()
+                                        ? Message.NONE
+                                        : Message.of("report.preview.name").with("name", file))));
         ReportBinding declared = contract.report().orElse(CheckForms.NONE);
         return new ReportSource(
                 form,

@@ -38,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
@@ -111,8 +110,10 @@ public final class ReportJob implements AutoCloseable {
             FormFolder form = FormFolder.read(forms, hasOther ? binding.period().get() : binding.form());
             reportId = request.reportId(form.name());
             return make(request, reportId, contract, hasOther ? FormCheck.known(form, binding) : binding, form);
-        } catch (ReportRefusedException | InvalidFormException e) {
-            return refused(request, reportId, String.valueOf(e.getMessage()));
+        } catch (ReportRefusedException e) {
+            return refused(request, reportId, e.coded());
+        } catch (InvalidFormException e) {
+            return refused(request, reportId, Message.text(String.valueOf(e.getMessage())));
         }
     }
 
@@ -178,7 +179,7 @@ public final class ReportJob implements AutoCloseable {
     }
 
     /** The outcome of a request that was rejected. */
-    public static Refused refused(ReportScope request, String reportId, String message) {
+    public static Refused refused(ReportScope request, String reportId, Message message) {
         return new Refused(new ReportFailed(reportId, request.dataset(), request.onFile(), message, request.command()));
     }
 
@@ -202,9 +203,10 @@ public final class ReportJob implements AutoCloseable {
                 return new Superseded(file, withdrawn.get());
             }
             LedgerEntry newest = files.of(contract.dataset(), file.fileId())
-                    .orElseThrow(() -> new ReportRefusedException("the ledger below " + root
-                            + " has no sealed entry of " + file.name() + " (" + file.key()
-                            + "); restore the ledger from a copy, or put the file into the inbox again"));
+                    .orElseThrow(() -> new ReportRefusedException(Message.of("report.no-entry")
+                            .with("root", root)
+                            .with("file", file.name())
+                            .with("key", file.key())));
             if (newest.file().generation() > file.generation()) {
                 return new Superseded(file, newest.file().generation());
             }
@@ -235,10 +237,14 @@ public final class ReportJob implements AutoCloseable {
         ResultTable about = queries.result("report");
         if (!(about.value(0, "from_day") instanceof LocalDate from)
                 || !(about.value(0, "to_day") instanceof LocalDate to)) {
-            String omitted = queries.remarks().stream().map(Message::english).collect(Collectors.joining(" "));
-            throw new ReportRefusedException("there are no rows in " + request.scope()
-                    + "; check whether its files were sealed, or request another period"
-                    + (omitted.isEmpty() ? "" : ". " + omitted));
+            List<Message> omitted = queries.remarks();
+            throw new ReportRefusedException(Message.of("report.no-rows")
+                    .with("scope", request.scope())
+                    .with(
+                            "remarks",
+                            omitted.isEmpty()
+                                    ? Message.NONE
+                                    : Message.of("report.remarks").with("remarks", omitted)));
         }
         String dataset = request.dataset();
         String baseName = dataset + "_" + from + "_" + to + "_" + ending;

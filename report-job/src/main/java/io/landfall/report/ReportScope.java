@@ -1,6 +1,7 @@
 package io.landfall.report;
 
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
 import io.landfall.report.query.Extent;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -24,9 +25,11 @@ public sealed interface ReportScope {
     Extent extent();
 
     /** Description of the scope for people. */
-    default String scope() {
-        return onFile().map(file -> "file " + file.name() + ", generation " + file.generation())
-                .orElseGet(() -> extent().toString());
+    default Message scope() {
+        return onFile().map(file -> Message.of("report.scope.file")
+                        .with("file", file.name())
+                        .with("generation", file.generation()))
+                .orElseGet(() -> extent().inWords());
     }
 
     /** A report of one sealed generation of a file. */

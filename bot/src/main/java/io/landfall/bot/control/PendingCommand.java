@@ -4,6 +4,7 @@ import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.message.Message;
 import java.util.Optional;
 
 /**
@@ -21,21 +22,21 @@ public record PendingCommand(
         Optional<String> reportPeriod,
         boolean ready,
         Optional<Outcome> outcome,
-        String message,
+        Message message,
         Optional<Content.Table> table) {
     /** A command without a result. */
     public static PendingCommand of(String typed) {
-        return new PendingCommand(typed, Optional.empty(), false, Optional.empty(), "", Optional.empty());
+        return new PendingCommand(typed, Optional.empty(), false, Optional.empty(), Message.NONE, Optional.empty());
     }
 
     /** A command that makes a table, without a result. */
     public static PendingCommand ofTable(String subject, Content.Table table) {
-        return new PendingCommand(subject, Optional.empty(), false, Optional.empty(), "", Optional.of(table));
+        return new PendingCommand(subject, Optional.empty(), false, Optional.empty(), Message.NONE, Optional.of(table));
     }
 
     /** A report without a result. */
     public static PendingCommand ofReport(String title, String period) {
-        return new PendingCommand(title, Optional.of(period), false, Optional.empty(), "", Optional.empty());
+        return new PendingCommand(title, Optional.of(period), false, Optional.empty(), Message.NONE, Optional.empty());
     }
 
     /** The report's documents exist. */
@@ -44,7 +45,7 @@ public record PendingCommand(
     }
 
     /** The command has a result; later results are ignored. */
-    public PendingCommand answered(Outcome newOutcome, String newMessage) {
+    public PendingCommand answered(Outcome newOutcome, Message newMessage) {
         return outcome.isPresent()
                 ? this
                 : new PendingCommand(subject, reportPeriod, ready, Optional.of(newOutcome), newMessage, table);

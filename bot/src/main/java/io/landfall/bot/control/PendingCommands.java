@@ -99,7 +99,7 @@ public final class PendingCommands {
 
     /** Brings the answer to a command to the chat that gave it, and the table that was made. */
     void answer(Transaction transaction, CommandResult result) {
-        change(transaction, result.commandId(), command -> command.answered(result.outcome(), result.message()));
+        change(transaction, result.commandId(), command -> command.answered(result.outcome(), result.coded()));
         if (result.outcome() == Outcome.DONE) {
             find(transaction, result.commandId())
                     .ifPresent(published -> published

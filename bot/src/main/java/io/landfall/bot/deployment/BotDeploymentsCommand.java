@@ -38,7 +38,10 @@ public final class BotDeploymentsCommand implements BotCommand {
                     .bold(texts.name("verb", ended.step().verb()))
                     .text(", " + texts.duration(Duration.ofMillis(ended.step().millis())))
                     .line();
-            ended.step().message().ifPresent(message -> text.sentence(message).line());
+            ended.step()
+                    .coded()
+                    .ifAny()
+                    .ifPresent(message -> text.sentence(message).line());
         }
         return Content.Text.of(text.markup());
     }

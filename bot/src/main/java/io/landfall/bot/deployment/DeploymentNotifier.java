@@ -51,7 +51,7 @@ public final class DeploymentNotifier implements EventReaction {
             text.code(step.release()).line();
         }
         text.text(mark(step.step()) + " ").say("deployment." + step.step().name());
-        step.message().ifPresent(message -> text.line().sentence(message));
+        step.coded().ifAny().ifPresent(message -> text.line().sentence(message));
         return text.markup();
     }
 

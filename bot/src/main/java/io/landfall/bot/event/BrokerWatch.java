@@ -4,6 +4,7 @@ import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.message.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -32,16 +33,13 @@ final class BrokerWatch {
         Instant now = clock.instant();
         if (connected) {
             answered = now;
-            report(ServiceState.RUNNING, "Kafka answers.", now);
+            report(ServiceState.RUNNING, Message.of("service.kafka.running"), now);
         } else if (Duration.between(answered, now).compareTo(USUAL) >= 0) {
-            report(
-                    ServiceState.DOWN,
-                    "Kafka does not answer. Nothing new is shown here until it does, and then all of it. Start it again.",
-                    now);
+            report(ServiceState.DOWN, Message.of("service.kafka.down"), now);
         }
     }
 
-    private void report(ServiceState state, String detail, Instant now) {
+    private void report(ServiceState state, Message detail, Instant now) {
         if (state != reported) {
             String id = SERVICE + "-" + state.name().toLowerCase(Locale.ROOT) + "-" + now.toEpochMilli();
             take.accept(new StageEvent(

@@ -33,7 +33,7 @@ final class DetailsText {
                                 failure.stage(),
                                 failure.reason())
                         .text(" ")
-                        .sentence(failure.message())
+                        .sentence(failure.coded())
                         .line());
         text.line().say("details.where").line();
         write(text, "details.file", state.file().key());

@@ -7,6 +7,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.message.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -65,8 +66,8 @@ record FileState(
     static final String WENT_ON = "WENT_ON";
 
     private static final String DUPLICATE = "duplicate";
-    private static final Comparator<Waiting> LATEST =
-            Comparator.comparing(Waiting::since).thenComparing(Waiting::reason);
+    private static final Comparator<Waiting> LATEST = Comparator.comparing(Waiting::since)
+            .thenComparing(seen -> seen.reason().english());
 
     FileState {
         times = Map.copyOf(times);
@@ -79,7 +80,7 @@ record FileState(
      * @param reason what is missing
      * @param end why it no longer waits, if there is no event for that
      */
-    record Waiting(Instant since, String reason, Optional<WaitEnd> end) {}
+    record Waiting(Instant since, Message reason, Optional<WaitEnd> end) {}
 
     /**
      * What became of the file's report.
@@ -87,7 +88,11 @@ record FileState(
      * @param made whether it is there
      * @param message its title, or why there is none
      */
-    record ReportNews(boolean made, String message) {}
+    record ReportNews(boolean made, Message message) {
+        ReportNews { // a title is a user's text, also where 1.0 stored it
+            message = made ? Message.text(message.english()) : message;
+        }
+    }
 
     /** Nothing is known yet. */
     static FileState of(FileRef file) {
@@ -146,7 +151,7 @@ record FileState(
             return this;
         }
         if (data instanceof EventData.FileArrived seen && seen.state() == EventData.ArrivalState.WAITING) {
-            return waiting(new Waiting(event.time(), seen.waitingFor().orElse(""), Optional.empty()));
+            return waiting(new Waiting(event.time(), seen.coded(), Optional.empty()));
         }
         Map<EventType, Instant> known = new EnumMap<>(EventType.class);
         known.putAll(times);
@@ -216,7 +221,8 @@ record FileState(
                 preprocessed,
                 sealed,
                 cleared,
-                failed.map(known -> new EventData.FileFailed(file, known.stage(), known.reason(), "withdrawn")),
+                failed.map(known ->
+                        new EventData.FileFailed(file, known.stage(), known.reason(), Message.of("file.erased"))),
                 corrected,
                 by,
                 Optional.empty());
@@ -247,7 +253,7 @@ record FileState(
     }
 
     /** What it waits for, if it does. */
-    Optional<String> waitsFor() {
+    Optional<Message> waitsFor() {
         return over() || passed(FileStage.ARRIVED) ? Optional.empty() : waiting.map(Waiting::reason);
     }
 
@@ -279,8 +285,14 @@ record FileState(
 
     /** Whether it waits for somebody to give it a contract. */
     boolean needsContract() {
-        return hasNoDataset()
-                || waitsFor().filter(EventData.FileArrived::isForProposal).isPresent();
+        return hasNoDataset() || waitsForProposal();
+    }
+
+    boolean waitsForProposal() {
+        return waitsFor()
+                .map(Message::english)
+                .filter(EventData.FileArrived::isForProposal)
+                .isPresent();
     }
 
     /** Whether its work ended without a single stored row. */
@@ -289,8 +301,8 @@ record FileState(
     }
 
     /** What its sender should read although it was taken. */
-    List<String> notes() {
-        return validated.map(EventData.FileValidated::notes).orElse(List.of());
+    List<Message> notes() {
+        return validated.map(EventData.FileValidated::codedNotes).orElse(List.of());
     }
 
     /** Whether a stage is behind the file: its event was received, or a later one. */
@@ -388,10 +400,10 @@ record FileState(
     /** A report that was made after all counts more than an attempt that failed. */
     private Optional<ReportNews> news(EventData data) {
         if (data instanceof EventData.ReportReady ready) {
-            return Optional.of(new ReportNews(true, ready.title()));
+            return Optional.of(new ReportNews(true, Message.text(ready.title())));
         }
         if (data instanceof EventData.ReportFailed failure && report.isEmpty()) {
-            return Optional.of(new ReportNews(false, failure.message()));
+            return Optional.of(new ReportNews(false, failure.coded()));
         }
         return report;
     }

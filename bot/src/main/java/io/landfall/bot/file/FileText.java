@@ -7,6 +7,7 @@ import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.message.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ final class FileText {
         HtmlText text = new HtmlText(texts);
         writeTitle(text, state, dataset, texts);
         if (state.withdrawn().isPresent()) {
-            text.line().sentence(state.withdrawn().get().reason()).line();
+            text.line().sentence(state.withdrawn().get().coded()).line();
             return Content.Text.of(text.text(erasure(eraseAfter, texts)).markup());
         }
         if (state.waitEnd().isPresent()) {
@@ -39,7 +40,7 @@ final class FileText {
             text.line().say("file.went-on", state.wentOnAs().orElse(0)).line();
         } else if (state.corrected().isPresent()) {
             text.line();
-            writeNotes(text, state.corrected().get().notes(), MOST_NOTES);
+            writeNotes(text, state.corrected().get().codedNotes(), MOST_NOTES);
         } else if (!state.hasNoDataset()) {
             text.line();
             writeStages(text, state, texts);
@@ -59,7 +60,7 @@ final class FileText {
             writeNotes(text, state.notes(), MOST_NOTES);
         }
         state.failed().filter(failure -> state.sealed().isEmpty()).ifPresent(failure -> {
-            writeSaid(text.line(), state.isDuplicate() ? "file.duplicate" : "file.failed", failure.message());
+            writeSaid(text.line(), state.isDuplicate() ? "file.duplicate" : "file.failed", failure.coded());
             if (!state.isDuplicate()) {
                 text.say("file.again").line();
             }
@@ -98,7 +99,7 @@ final class FileText {
     }
 
     /** One line a note; the rest in one line. */
-    static void writeNotes(HtmlText text, List<String> notes, int most) {
+    static void writeNotes(HtmlText text, List<Message> notes, int most) {
         notes.stream().limit(most).forEach(note -> text.text("   • ").note(note).line());
         if (notes.size() > most) {
             text.text("   ").say("more", notes.size() - most).line();
@@ -108,10 +109,10 @@ final class FileText {
     /** Where a file went when it left the inbox, or why it stayed. */
     static void writeCleared(HtmlText text, EventData.FileCleared cleared) {
         boolean isDeleted = cleared.action().equals("deleted");
-        writeSaid(text.line(), isDeleted ? "file.deleted" : "file.archived", cleared.detail());
+        writeSaid(text.line(), isDeleted ? "file.deleted" : "file.archived", cleared.coded());
     }
 
-    private static void writeSaid(HtmlText text, String key, String said) {
+    private static void writeSaid(HtmlText text, String key, Message said) {
         text.say(key).text(" ").sentence(said).line();
     }
 
@@ -177,7 +178,7 @@ final class FileText {
             text.text("   ")
                     .say("file.line", row.line())
                     .text(" ")
-                    .note(row.reason())
+                    .note(row.coded())
                     .line();
         }
     }
@@ -194,7 +195,7 @@ final class FileText {
     }
 
     private static List<List<Button>> buttons(FileState state, Texts texts) {
-        if (state.waitsFor().filter(EventData.FileArrived::isForProposal).isPresent()) {
+        if (state.waitsForProposal()) {
             return List.of(List.of(new Button(
                     texts.get("file.accept"), "accept:" + state.file().dataset())));
         }

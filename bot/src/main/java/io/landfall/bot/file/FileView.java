@@ -6,6 +6,7 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.message.Message;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,13 +40,13 @@ public record FileView(
         Optional<Instant> since,
         long bytes,
         RowCounts rows,
-        String message,
+        Message message,
         List<Reached> stages,
         List<Rejects> rejects,
         List<RejectedLine> firstRejects,
         String content,
         String contract,
-        List<String> notes) {
+        List<Message> notes) {
 
     /** A stage and when it was done; its name is a key of the pages' texts. */
     public record Reached(String stage, Instant at) {}
@@ -117,19 +118,18 @@ public record FileView(
         if (state.waitEnd().isPresent()) {
             return "ended";
         }
-        Optional<String> waits = state.waitsFor();
-        if (waits.isPresent()) {
-            return EventData.FileArrived.isForProposal(waits.get()) ? "proposed" : "waiting";
+        if (state.waitsFor().isPresent()) {
+            return state.waitsForProposal() ? "proposed" : "waiting";
         }
         return "working";
     }
 
-    private static String message(FileState state) {
+    private static Message message(FileState state) {
         return state.withdrawn()
-                .map(EventData.FileWithdrawn::reason)
-                .or(() -> state.failed().map(EventData.FileFailed::message))
-                .or(() -> state.corrected().map(corrected -> String.join("; ", corrected.notes())))
+                .map(EventData.FileWithdrawn::coded)
+                .or(() -> state.failed().map(EventData.FileFailed::coded))
+                .or(() -> state.corrected().map(corrected -> Message.all(corrected.codedNotes())))
                 .or(() -> state.waitsFor().filter(any -> state.waitEnd().isEmpty()))
-                .orElse("");
+                .orElse(Message.NONE);
     }
 }

@@ -73,7 +73,15 @@ public final class RejectsButton implements ButtonAction, DeliveryReaction {
                 file.dataset() + ".rejects.xlsx",
                 Layout.rejectsWorkbook(file.dataset(), file.fileId()),
                 press.texts().get("table.correct"));
-        Map<String, String> arguments = Map.of("dataset", file.dataset(), "fileId", file.fileId(), "workbook", "true");
+        Map<String, String> arguments = Map.of(
+                "dataset",
+                file.dataset(),
+                "fileId",
+                file.fileId(),
+                "workbook",
+                "true",
+                "language",
+                press.texts().language());
         PendingCommand command = PendingCommand.ofTable(press.texts().get("asked.rejects", file.name()), table);
         messages.put(
                 transaction,

@@ -92,14 +92,14 @@ public final class ReportNotifier implements EventReaction {
             commands.change(
                     transaction,
                     failure.commandId().get(),
-                    command -> command.answered(Outcome.FAILED, failure.message()));
+                    command -> command.answered(Outcome.FAILED, failure.coded()));
         } else if (failure.file().isEmpty()) {
             for (long chatId : chats.subscribed(transaction, happened, failure.dataset())) {
                 String key = "no-report:" + failure.reportId() + ":" + chatId;
                 HtmlText text = new HtmlText(messages.texts(transaction, chatId))
                         .say("report.failed", failure.dataset())
                         .text(" ")
-                        .sentence(failure.message());
+                        .sentence(failure.coded());
                 messages.put(transaction, key, chatId, Content.Text.of(text.markup()));
             }
         }

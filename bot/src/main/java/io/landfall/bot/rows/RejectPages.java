@@ -80,6 +80,7 @@ public final class RejectPages implements WebFeature {
     private void download(Context context) throws IOException, InterruptedException {
         Map<String, String> arguments = new TreeMap<>(file(context));
         arguments.put("workbook", "true");
+        arguments.put("language", Pages.texts(context).language());
         Optional<CommandResult> result = commands.readForDownload(context, "rejects", arguments);
         Optional<byte[]> workbook =
                 result.filter(of -> of.outcome() == Outcome.DONE).isPresent()

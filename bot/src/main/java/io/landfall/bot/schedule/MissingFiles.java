@@ -9,6 +9,7 @@ import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.schedule.ArrivedFile;
 import io.landfall.contract.schedule.Delivery;
 import io.landfall.contract.schedule.DeliveryRules;
@@ -32,8 +33,8 @@ public final class MissingFiles {
     /** Files may come before their delivery begins. */
     private static final Duration EARLY = Duration.ofDays(7);
 
-    private static final String THERE = "all files are there";
-    private static final String GIVEN_UP = "they are no longer expected";
+    private static final Message THERE = Message.of("service.files.there");
+    private static final Message GIVEN_UP = Message.of("service.files.given-up");
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
 
@@ -105,15 +106,20 @@ public final class MissingFiles {
             Transaction transaction, String name, ZoneId zone, Delivery delivery, List<String> missing, Instant now) {
         moments.keep(transaction, name, now);
         String due = TIME.format(delivery.due().atZone(zone)) + " " + zone;
-        say(transaction, name, ServiceState.FAILING, "expected by " + due + ": " + String.join("; ", missing), now);
+        say(
+                transaction,
+                name,
+                ServiceState.FAILING,
+                Message.of("service.files.missing").with("due", due).with("files", missing),
+                now);
     }
 
-    private void settled(Transaction transaction, String name, String detail, Instant now) {
+    private void settled(Transaction transaction, String name, Message detail, Instant now) {
         moments.remove(transaction, name);
         say(transaction, name, ServiceState.RUNNING, detail, now);
     }
 
-    private void say(Transaction transaction, String name, ServiceState state, String detail, Instant now) {
+    private void say(Transaction transaction, String name, ServiceState state, Message detail, Instant now) {
         events.publish(
                 transaction,
                 new StageEvent(

@@ -9,6 +9,7 @@ import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.message.Message;
 import java.util.Optional;
 
 /** Sends a message when a service stops, keeps failing or works again. The bot can report its own absence only when that
@@ -38,9 +39,12 @@ public final class ServiceNotifier implements EventReaction {
         if (before.isPresent() && before.get().changedAt().isAfter(event.time())) {
             return;
         }
-        Services.Service now = new Services.Service(changed.service(), changed.state(), changed.detail(), event.time());
+        Services.Service now = new Services.Service(changed.service(), changed.state(), changed.coded(), event.time());
         ServiceState known = before.map(Services.Service::state).orElse(ServiceState.RUNNING);
-        if (!changed.differsFrom(known, before.map(Services.Service::detail).orElse(""))) {
+        Message shown = before.map(Services.Service::detail).orElse(Message.NONE);
+        // A long message and its text are shortened differently.
+        String shownText = shown.equals(changed.coded()) ? changed.detail() : shown.english();
+        if (!changed.differsFrom(known, shownText)) {
             return;
         }
         services.keep(transaction, now);

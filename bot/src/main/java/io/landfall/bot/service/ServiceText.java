@@ -39,6 +39,6 @@ public final class ServiceText {
         HtmlText text = new HtmlText(texts).bold(headline(service, texts));
         return service.state() == ServiceState.RUNNING && !service.name().startsWith(FILES)
                 ? text.markup()
-                : text.line().sentence(service.detail()).markup();
+                : text.line().sentences(service.detail()).markup();
     }
 }

@@ -1,7 +1,9 @@
 package io.landfall.bot.service;
 
+import io.landfall.bot.database.MessageColumns;
 import io.landfall.bot.database.Transaction;
 import io.landfall.contract.event.EventData.ServiceState;
+import io.landfall.contract.message.Message;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -13,27 +15,28 @@ public final class Services {
     private static final int LONGEST_NAME = 200;
 
     /** A service and its state. */
-    public record Service(String name, ServiceState state, String detail, Instant changedAt) {}
+    public record Service(String name, ServiceState state, Message detail, Instant changedAt) {}
 
     /** All that are down or keep failing, by name. */
     public List<Service> troubled(Transaction transaction) {
         return transaction.query(
-                "select name, state, detail, changed_at from service where state <> 'RUNNING' order by name",
+                "select name, state, detail, coded, changed_at from service where state <> 'RUNNING' order by name",
                 Services::read);
     }
 
     Optional<Service> find(Transaction transaction, String name) {
         return transaction.first(
-                "select name, state, detail, changed_at from service where name = ?", Services::read, key(name));
+                "select name, state, detail, coded, changed_at from service where name = ?", Services::read, key(name));
     }
 
     void keep(Transaction transaction, Service service) {
         transaction.update("delete from service where name = ?", key(service.name()));
         transaction.update(
-                "insert into service (name, state, detail, changed_at) values (?, ?, ?, ?)",
+                "insert into service (name, state, detail, coded, changed_at) values (?, ?, ?, ?, ?)",
                 key(service.name()),
                 service.state().name(),
-                service.detail(),
+                service.detail().english(),
+                MessageColumns.coded(service.detail()),
                 service.changedAt());
     }
 
@@ -45,7 +48,7 @@ public final class Services {
         return new Service(
                 row.getString("name"),
                 ServiceState.valueOf(row.getString("state")),
-                row.getString("detail"),
+                MessageColumns.read(row, "detail"),
                 Transaction.instant(row, "changed_at").orElse(Instant.EPOCH));
     }
 }

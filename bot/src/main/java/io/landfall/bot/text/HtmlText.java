@@ -1,5 +1,6 @@
 package io.landfall.bot.text;
 
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.util.List;
 
@@ -13,6 +14,7 @@ public final class HtmlText {
     private static final int MOST_OF_A_NAME = 64;
     private static final int MOST_OF_A_NOTE = 200;
     private static final int MOST_OF_A_SENTENCE = 700;
+    private static final int MAX_LINES_LENGTH = 1_000;
 
     /** The slash of what Telegram takes for a command. */
     private static final String COMMAND = "(?<![\\w/<>])/(?=\\w{1,64}(?![\\w/]))";
@@ -85,13 +87,35 @@ public final class HtmlText {
     }
 
     /** A short sentence of another part of Landfall, one of several, that may quote external input. */
-    public HtmlText note(String foreign) {
-        return prose(texts.said(foreign), MOST_OF_A_NOTE);
+    public HtmlText note(Message message) {
+        return prose(texts.said(message), MOST_OF_A_NOTE);
     }
 
     /** A sentence of another part of Landfall that may quote external input. */
     public HtmlText sentence(String foreign) {
-        return prose(texts.said(foreign), MOST_OF_A_SENTENCE);
+        return prose(foreign, MOST_OF_A_SENTENCE);
+    }
+
+    /** A message in the reader's language, on one line. */
+    public HtmlText sentence(Message message) {
+        return sentence(texts.said(message));
+    }
+
+    /** The first lines of a message that has several. Line breaks in its values don't count. */
+    public HtmlText sentences(Message message) {
+        List<String> lines =
+                texts.said(message.onOneLine(MOST_OF_A_SENTENCE)).lines().toList();
+        int end = markup.length() + MAX_LINES_LENGTH;
+        for (int i = 0; i < lines.size(); i++) {
+            if (i > 0) {
+                line();
+            }
+            if (markup.length() > end) {
+                return say("more", lines.size() - i);
+            }
+            sentence(lines.get(i));
+        }
+        return this;
     }
 
     /** Ends the line. */

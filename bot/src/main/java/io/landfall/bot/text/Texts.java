@@ -2,7 +2,6 @@ package io.landfall.bot.text;
 
 import com.ibm.icu.text.MessageFormat;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.text.KnownMessages;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -26,13 +25,11 @@ public final class Texts {
 
     private final Locale locale;
     private final ResourceBundle bundle;
-    private final KnownMessages messages;
 
     private Texts(String language) {
         this.locale = Locale.forLanguageTag(language);
         this.bundle = ResourceBundle.getBundle(
                 BUNDLE, locale, ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
-        this.messages = KnownMessages.in(language);
     }
 
     /** The texts in a language, by its tag, such as {@code ru} or {@code en-GB}. */
@@ -61,14 +58,14 @@ public final class Texts {
         }
     }
 
-    /** What another part of Landfall says in English; as it is if there is no translation. */
-    public String said(String message) {
-        return messages.translate(message);
-    }
-
     /** A message of another part of Landfall. */
     public String said(Message message) {
         return message.in(language());
+    }
+
+    /** A message without a code. */
+    public String said(String english) {
+        return said(Message.uncoded(english));
     }
 
     /** A number with separators. */

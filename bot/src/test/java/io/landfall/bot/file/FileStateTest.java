@@ -7,6 +7,7 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -58,11 +59,11 @@ class FileStateTest {
         List<StageEvent> events =
                 new ArrayList<>(List.of(TestEvents.waiting(FILE, 1, "b"), TestEvents.waiting(FILE, 2, "a")));
 
-        assertThat(after(events).waitsFor()).contains("a");
+        assertThat(after(events).waitsFor()).map(Message::english).contains("a");
         assertThat(after(events).standing()).isEqualTo("WAITING");
         assertThat(after(events).took()).isEmpty();
         Collections.reverse(events);
-        assertThat(after(events).waitsFor()).contains("a");
+        assertThat(after(events).waitsFor()).map(Message::english).contains("a");
         events.add(0, TestEvents.arrived(FILE));
         assertThat(after(events).waitsFor()).isEmpty();
         assertThat(after(events).standing()).isEqualTo("LANDED");

@@ -2,6 +2,7 @@ package io.landfall.contract.current;
 
 import io.landfall.contract.dataset.PublishRules.Kept;
 import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.message.Message;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -18,7 +19,10 @@ public record KeyRule(SameKey sameKey) {
     public static final String RULE = "sameKey";
 
     /** The reason that is given for such a row. */
-    public static final String REASON = "another file has a row with the same key";
+    public static final Message CODED_REASON = Message.of("row.same-key");
+
+    /** The same in English. */
+    public static final String REASON = CODED_REASON.english();
 
     /**
      * What follows {@code ORDER BY} so that the current row of a key is the first.

@@ -7,6 +7,7 @@ import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.io.IOException;
 import java.time.Instant;
@@ -59,12 +60,12 @@ public final class CommandReader {
             return Optional.empty();
         }
         Map<String, String> arguments = new TreeMap<>();
-        Optional<String> problem = readArguments(data.path("arguments"), arguments)
+        Optional<Message> problem = readArguments(data.path("arguments"), arguments)
                 .or(() -> schema.map(known -> known.problem(arguments))
                         .orElseGet(() -> Optional.of(unknown(data.path("verb")))));
         String requestedBy = data.path("requestedBy").asText().strip();
         if (problem.isEmpty() && (requestedBy.isEmpty() || requestedBy.length() > LONGEST_ID)) {
-            problem = Optional.of("requestedBy must name the requester in at most " + LONGEST_ID + " characters");
+            problem = Optional.of(Message.of("argument.requester").with("max", LONGEST_ID));
         }
         String key = Objects.requireNonNullElse(event.getSubject(), id);
         return Optional.of(
@@ -89,16 +90,17 @@ public final class CommandReader {
         }
     }
 
-    private static Optional<String> readArguments(JsonNode written, Map<String, String> arguments) {
+    private static Optional<Message> readArguments(JsonNode written, Map<String, String> arguments) {
         if (!written.isObject()) {
-            return Optional.of("arguments must be an object of texts; it may be empty");
+            return Optional.of(Message.of("argument.no-object"));
         }
         for (Map.Entry<String, JsonNode> each : written.properties()) {
             String value = each.getValue().asText().strip();
             if (!each.getValue().isTextual() || value.length() > LONGEST_VALUE) {
-                return Optional.of("the argument '" + shown(each.getKey()) + "' must be a text of at most "
-                        + LONGEST_VALUE + " characters, not "
-                        + shown(each.getValue().toString()));
+                return Optional.of(Message.of("argument.no-text")
+                        .with("name", shown(each.getKey()))
+                        .with("max", LONGEST_VALUE)
+                        .with("value", shown(each.getValue().toString())));
             }
             if (!value.isEmpty()) {
                 arguments.put(each.getKey(), value);
@@ -107,12 +109,17 @@ public final class CommandReader {
         return Optional.empty();
     }
 
-    private static String unknown(JsonNode verb) {
-        return (verb.isTextual() ? "there is no command '" + shown(verb.asText()) + "'" : "verb must name a command")
-                + "; there are " + String.join(", ", CommandSchema.verbs());
+    private static Message unknown(JsonNode verb) {
+        return Message.of("common.choices")
+                .with(
+                        "problem",
+                        verb.isTextual()
+                                ? Message.of("command.unknown").with("verb", shown(verb.asText()))
+                                : Message.of("command.no-verb"))
+                .with("choices", CommandSchema.verbs());
     }
 
-    private StageEvent refusal(String id, String verb, Optional<String> dataset, String problem, Instant received) {
+    private StageEvent refusal(String id, String verb, Optional<String> dataset, Message problem, Instant received) {
         return new StageEvent(
                 id + "-result",
                 id,

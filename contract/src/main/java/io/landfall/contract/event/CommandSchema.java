@@ -7,6 +7,7 @@ import static io.landfall.contract.event.CommandArgument.DRY_RUN;
 import static io.landfall.contract.event.CommandArgument.FILES;
 import static io.landfall.contract.event.CommandArgument.FILE_ID;
 import static io.landfall.contract.event.CommandArgument.FROM;
+import static io.landfall.contract.event.CommandArgument.LANGUAGE;
 import static io.landfall.contract.event.CommandArgument.LIST;
 import static io.landfall.contract.event.CommandArgument.OLDER;
 import static io.landfall.contract.event.CommandArgument.OLDER_CONTRACTS;
@@ -24,7 +25,8 @@ import static io.landfall.contract.event.StageEvent.DEPLOYER;
 import static io.landfall.contract.event.StageEvent.FLINK_JOB;
 import static io.landfall.contract.event.StageEvent.REPORT_JOB;
 
-import io.landfall.contract.dataset.NearestName;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import io.landfall.contract.text.UntrustedText;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +60,7 @@ record CommandSchema(String verb, String recipient, List<CommandArgument> requir
                     new CommandSchema("resume", FLINK_JOB, List.of(DATASET), List.of()),
                     new CommandSchema("fail", FLINK_JOB, List.of(DATASET, FILE_ID, REASON), List.of()),
                     new CommandSchema("withdraw", FLINK_JOB, List.of(DATASET, FILE_ID, REASON), List.of()),
-                    new CommandSchema("rejects", FLINK_JOB, List.of(DATASET, FILE_ID), List.of(WORKBOOK)),
+                    new CommandSchema("rejects", FLINK_JOB, List.of(DATASET, FILE_ID), List.of(WORKBOOK, LANGUAGE)),
                     new CommandSchema("sample", FLINK_JOB, List.of(DATASET, FILE_ID), List.of()),
                     new CommandSchema("try", FLINK_JOB, List.of(DATASET), List.of()),
                     new CommandSchema("check", FLINK_JOB, List.of(DATASET, LIST), List.of()),
@@ -83,30 +85,40 @@ record CommandSchema(String verb, String recipient, List<CommandArgument> requir
     }
 
     /** Describes the first problem with the arguments; empty if they are valid. No argument may be blank. */
-    Optional<String> problem(Map<String, String> arguments) {
+    Optional<Message> problem(Map<String, String> arguments) {
         List<CommandArgument> known = new ArrayList<>(required);
         known.addAll(optional);
         List<String> names = known.stream().map(CommandArgument::key).toList();
         for (String name : new TreeMap<>(arguments).keySet()) {
             if (!names.contains(name)) {
-                return Optional.of(verb + " has no argument '" + UntrustedText.line(name, LONGEST_SHOWN) + "'"
-                        + (names.isEmpty() ? "; it takes none" : NearestName.hint(name, names)));
+                return Optional.of(Message.of("argument.unknown")
+                        .with("verb", verb)
+                        .with("name", UntrustedText.line(name, LONGEST_SHOWN))
+                        .with(
+                                "hint",
+                                names.isEmpty() ? Message.of("argument.takes-none") : Phrases.didYouMean(name, names)));
             }
         }
         for (CommandArgument argument : known) {
             String value = arguments.get(argument.key());
             if (value == null && required.contains(argument)) {
-                return Optional.of(verb + " needs the argument " + argument.key() + ": " + argument.meaning());
+                return Optional.of(Message.of("argument.missing")
+                        .with("verb", verb)
+                        .with("name", argument.key())
+                        .with("meaning", argument.meaning()));
             }
             if (value != null && !argument.accepts(value)) {
-                return Optional.of(argument.key() + " is '" + UntrustedText.line(value, LONGEST_SHOWN)
-                        + "', but must be " + argument.meaning());
+                return Optional.of(Message.of("argument.invalid")
+                        .with("name", argument.key())
+                        .with("value", UntrustedText.line(value, LONGEST_SHOWN))
+                        .with("meaning", argument.meaning()));
             }
         }
         String from = arguments.get(FROM.key());
         String to = arguments.get(TO.key());
         return from != null && to != null && to.compareTo(from) < 0
-                ? Optional.of("the last day " + to + " lies before the first day " + from)
+                ? Optional.of(
+                        Message.of("argument.days-reversed").with("to", to).with("from", from))
                 : Optional.empty();
     }
 }

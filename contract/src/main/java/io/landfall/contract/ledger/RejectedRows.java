@@ -36,7 +36,7 @@ public record RejectedRows(FileRef file, List<String> columns, List<Row> rows, l
         public Row {
             faulty = List.copyOf(faulty);
             texts = List.copyOf(texts);
-            coded = coded.beside(reason);
+            coded = coded.isEmpty() ? Message.uncodedFaults(reason) : coded.beside(reason);
         }
 
         /** Takes the English text from the message. */

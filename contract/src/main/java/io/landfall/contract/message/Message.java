@@ -171,7 +171,8 @@ public final class Message implements Serializable {
                 .toList();
     }
 
-    private static boolean isKnown(Object value) {
+    /** Whether each message in a value has a sentence here, and the values for it. */
+    static boolean isKnown(Object value) {
         if (value instanceof Message message) {
             Map<String, Object> given = message.values;
             return Catalog.template(message.code, Language.ENGLISH)

@@ -3,6 +3,7 @@ package io.landfall.contract.message;
 import io.landfall.contract.dataset.NearestName;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /** Parts that many messages have. */
 public final class Phrases {
@@ -18,6 +19,12 @@ public final class Phrases {
         return total > examples.size()
                 ? Message.of("common.list-and-more").with("items", examples).with("more", total - examples.size())
                 : Message.of("common.list").with("items", examples);
+    }
+
+    /** Ends a sentence with a colon and its cause; empty if the cause is unknown. */
+    public static Message cause(Optional<Message> cause) {
+        return cause.map(known -> Message.of("common.cause").with("cause", known))
+                .orElse(Message.NONE);
     }
 
     /** Ends a sentence about an unknown name with the nearest known one; empty if none is near. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.TableSample;
+import io.landfall.contract.message.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,10 +50,27 @@ public record ProposedContract(
      * @param answers what may be answered
      * @param chosen place of the assumed answer
      */
-    public record Question(String text, List<String> answers, int chosen) {
+    public record Question(
+            String text,
+            List<String> answers,
+            int chosen,
+            Message coded,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Message> codedAnswers) {
         /** Copies the list. */
         public Question {
             answers = List.copyOf(answers);
+            coded = coded.beside(text);
+            codedAnswers = Message.beside(codedAnswers, answers);
+        }
+
+        /** Takes the English texts from the messages. */
+        public Question(Message text, List<Message> answers, int chosen) {
+            this(text.english(), Message.inEnglish(answers), chosen, text, answers);
+        }
+
+        /** For programs that write text without codes. */
+        public Question(String text, List<String> answers, int chosen) {
+            this(text, answers, chosen, Message.NONE, List.of());
         }
     }
 

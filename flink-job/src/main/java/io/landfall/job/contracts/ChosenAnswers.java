@@ -1,5 +1,6 @@
 package io.landfall.job.contracts;
 
+import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract.Question;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ final class ChosenAnswers implements Questions {
     }
 
     @Override
-    public int choose(String question, List<String> answers, int preselected) {
+    public int choose(Message question, List<Message> answers, int preselected) {
         int wanted = asked.size() < chosen.size() ? chosen.get(asked.size()) : preselected;
         int answer = wanted < answers.size() ? wanted : preselected;
         asked.add(new Question(question, answers, answer));

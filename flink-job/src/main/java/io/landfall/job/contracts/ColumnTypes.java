@@ -1,6 +1,7 @@
 package io.landfall.job.contracts;
 
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.record.ShortestDecimal;
 import io.landfall.job.contracts.ColumnDraft.DeclaredType;
@@ -123,8 +124,8 @@ final class ColumnTypes {
         }
         if (monthFirst.isEmpty()) {
             int answer = questions.choose(
-                    "How does " + example + " begin?",
-                    List.of("with the day", "with the month"),
+                    Message.of("draft.date-order").with("example", example),
+                    List.of(Message.of("draft.date-order.day"), Message.of("draft.date-order.month")),
                     example.contains("/") ? 1 : 0);
             monthFirst = Optional.of(answer == 1);
         }

@@ -157,8 +157,8 @@ final class DialectDetector {
         String shown = UntrustedText.line(String.join(", ", top.cells()), 2 * LONGEST_SHOWN);
         boolean distinct = new HashSet<>(top.cells()).size() == top.cells().size();
         return questions.choose(
-                        "Does the line \"" + shown + "\" contain the names of the columns?",
-                        List.of("yes", "no, it is the first row"),
+                        Message.of("draft.header").with("line", shown),
+                        List.of(Message.of("draft.header.yes"), Message.of("draft.header.no")),
                         distinct && !recurs(top) ? 0 : 1)
                 == 0;
     }
@@ -219,8 +219,8 @@ final class DialectDetector {
                 .findFirst()
                 .orElse("1,234");
         boolean fraction = questions.choose(
-                        "Is " + example + " less than a thousand?",
-                        List.of("yes, the comma is the decimal separator", "no, the comma separates thousands"),
+                        Message.of("draft.comma").with("example", example),
+                        List.of(Message.of("draft.comma.decimal"), Message.of("draft.comma.thousands")),
                         sample.delimiter() == ',' ? 1 : 0)
                 == 0;
         return fraction ? ',' : '.';

@@ -1,6 +1,7 @@
 package io.landfall.job.contracts;
 
 import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.message.Message;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -84,7 +85,7 @@ final class DraftTool {
         }
     }
 
-    private int ask(String question, List<String> answers, int preselected) {
+    private int ask(Message question, List<Message> answers, int preselected) {
         context.err().println(question);
         for (int i = 0; i < answers.size(); i++) {
             context.err().println("  " + (i + 1) + "  " + answers.get(i) + (i == preselected ? "  [Enter]" : ""));
@@ -104,7 +105,7 @@ final class DraftTool {
         }
     }
 
-    private int assume(String question, List<String> answers, int preselected) {
+    private int assume(Message question, List<Message> answers, int preselected) {
         context.err().println(question + " Assumed: " + answers.get(preselected) + ".");
         return preselected;
     }

@@ -1,5 +1,6 @@
 package io.landfall.job.contracts;
 
+import io.landfall.contract.message.Message;
 import java.util.List;
 
 /** Answers what a file alone can't answer. */
@@ -11,7 +12,7 @@ interface Questions {
      * @param preselected index of the most likely answer
      * @return index of the chosen answer
      */
-    int choose(String question, List<String> answers, int preselected);
+    int choose(Message question, List<Message> answers, int preselected);
 
     /** The name that somebody wants for a column, in the place of the one that its header gives. */
     default String name(String column) {

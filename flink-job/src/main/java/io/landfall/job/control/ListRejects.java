@@ -37,7 +37,7 @@ final class ListRejects implements Verb {
                 .newestSealed()
                 .orElseThrow(() -> new RefusedException(Message.of("command.not-sealed")));
         if (order.isOn("workbook")) {
-            return answer(entry, writeWorkbook(entry));
+            return answer(entry, writeWorkbook(entry, order.text("language").orElse("en")));
         }
         RejectedRows rows = rejects.first(entry);
         hdfs.write(Layout.rejects(dataset, fileId), Json.bytes(rows));
@@ -51,10 +51,10 @@ final class ListRejects implements Verb {
     }
 
     /** Says how many rows it has. */
-    private long writeWorkbook(LedgerEntry entry) throws IOException {
+    private long writeWorkbook(LedgerEntry entry, String language) throws IOException {
         Path folder = Files.createTempDirectory("landfall-rejects");
         try {
-            ExportRejects.Written written = rejects.write(List.of(entry), folder);
+            ExportRejects.Written written = rejects.write(List.of(entry), folder, language);
             String path =
                     Layout.rejectsWorkbook(entry.file().dataset(), entry.file().fileId());
             org.apache.hadoop.fs.Path temporary = hdfs.temporary(path);

@@ -74,6 +74,11 @@ public final class ExportRejects {
      * @param entries sealed files of one dataset with rejected rows; at least one
      */
     public Written write(List<LedgerEntry> entries, Path folder) throws IOException {
+        return write(entries, folder, "en");
+    }
+
+    /** Like {@link #write(List, Path)}, with the reasons in a language. */
+    public Written write(List<LedgerEntry> entries, Path folder, String language) throws IOException {
         List<LedgerEntry> sorted = entries.stream()
                 .sorted(Comparator.comparing(entry -> entry.file().name()))
                 .toList();
@@ -95,8 +100,8 @@ public final class ExportRejects {
             for (LedgerEntry entry : sorted) {
                 RejectedRecords rejects = RejectedRecords.of(hdfs, contracts, entry);
                 rejects.each(reject -> {
-                    Line line =
-                            RejectTable.line(columns, entry.file(), reject.inColumnsOf(rejects.contract(), columns));
+                    Line line = RejectTable.line(
+                            columns, entry.file(), reject.inColumnsOf(rejects.contract(), columns), language);
                     rows[0]++;
                     plain.write(line);
                     sheet.write(line);

@@ -53,7 +53,7 @@ final class RejectTable {
     }
 
     /** The line of a rejected row. */
-    static Line line(DatasetContract contract, FileRef file, Reject reject) {
+    static Line line(DatasetContract contract, FileRef file, Reject reject, String language) {
         List<RejectedRow.Fault> faults = reject.why().faults();
         List<String> cells = new ArrayList<>(List.of(
                 file.name(),
@@ -61,7 +61,7 @@ final class RejectTable {
                 String.valueOf(reject.why().row()),
                 faults.stream().map(RejectedRow.Fault::column).collect(Collectors.joining(", ")),
                 faults.stream().map(RejectedRow.Fault::value).collect(Collectors.joining(" | ")),
-                reject.why().reason()));
+                reject.why().coded().in(language)));
         cells.addAll(reject.texts());
         Set<String> names = faults.stream().map(RejectedRow.Fault::column).collect(Collectors.toSet());
         Set<Integer> faulty = new HashSet<>();

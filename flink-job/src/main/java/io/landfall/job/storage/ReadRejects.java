@@ -1,9 +1,9 @@
 package io.landfall.job.storage;
 
-import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.message.StoredReason;
 import io.landfall.job.landing.Hdfs;
 import io.landfall.job.validation.RejectedRow;
 import io.landfall.job.validation.RejectedRow.Fault;
@@ -38,9 +38,8 @@ public final class ReadRejects {
 
     /** Parts of 1.0 have no codes. */
     private static Message reason(Group row) {
-        return row.getType().containsField("coded")
-                ? Json.read(row.getBinary("coded", 0).getBytes(), Message.class)
-                : Message.uncodedFaults(row.getString("reason", 0));
+        String coded = row.getType().containsField("coded") ? row.getString("coded", 0) : "";
+        return StoredReason.read(row.getString("reason", 0), coded);
     }
 
     private static RejectedRow row(Group row) {

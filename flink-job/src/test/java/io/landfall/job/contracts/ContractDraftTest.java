@@ -43,7 +43,7 @@ class ContractDraftTest {
     private ContractDraft draft(String name, byte[] content, int answer) throws IOException {
         SourceFile file = new SourceFile(name, new BytesOriginal(content), ARRIVAL, Map.of(), "");
         return ContractDraft.of(file, "", CsvDialect.FIND_CHARSET, (question, answers, preselected) -> {
-            asked.add(question);
+            asked.add(question.english());
             return answer < 0 ? preselected : answer;
         });
     }

@@ -1,15 +1,26 @@
 package io.landfall.report.form;
 
+import io.landfall.contract.message.Message;
+
 /** A report request can't be fulfilled. The message says why, and what to do. */
 public final class ReportRefusedException extends RuntimeException {
 
+    private final Message coded;
+
     /** Takes the message for people. */
-    public ReportRefusedException(String message) {
-        super(message);
+    public ReportRefusedException(Message message) {
+        super(message.english());
+        this.coded = message;
     }
 
     /** Takes the message for people and the cause. */
-    public ReportRefusedException(String message, Throwable cause) {
-        super(message, cause);
+    public ReportRefusedException(Message message, Throwable cause) {
+        super(message.english(), cause);
+        this.coded = message;
+    }
+
+    /** The message for any language. */
+    public Message coded() {
+        return coded;
     }
 }

@@ -4,6 +4,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.schedule.ArrivedFile;
 import io.landfall.report.form.ReportRefusedException;
 import java.io.IOException;
@@ -96,6 +97,6 @@ public final class CountingFiles {
     }
 
     private static ReportRefusedException damaged(UncheckedIOException e) {
-        return new ReportRefusedException(e.getMessage() + ", and ask again", e);
+        return new ReportRefusedException(Message.of("report.ledger-damaged").with("error", e.getMessage()), e);
     }
 }

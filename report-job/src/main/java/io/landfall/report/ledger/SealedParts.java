@@ -2,6 +2,7 @@ package io.landfall.report.ledger;
 
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
 import java.io.IOException;
 import java.util.List;
@@ -63,12 +64,12 @@ public final class SealedParts {
     private static void check(LedgerEntry entry, StructField wanted, StructField stored) {
         if (!stored.dataType().equals(wanted.dataType())) {
             String dataset = entry.file().dataset();
-            throw new ReportRefusedException(
-                    "the column " + wanted.name() + " is " + words(wanted) + " in the contract "
-                            + dataset + ", but was " + words(stored) + " when "
-                            + entry.file().name()
-                            + " was processed; process such files again: ./landfall reprocess " + dataset
-                            + " --older-contracts");
+            throw new ReportRefusedException(Message.of("report.type-changed")
+                    .with("column", wanted.name())
+                    .with("type", words(wanted))
+                    .with("dataset", dataset)
+                    .with("before", words(stored))
+                    .with("file", entry.file().name()));
         }
     }
 
@@ -91,7 +92,7 @@ public final class SealedParts {
                 String path = String.valueOf(spark.getMessageParameters().get("path"));
                 if (condition.equals("PATH_NOT_FOUND") || condition.equals("FAILED_READ_FILE.FILE_NOT_EXIST")) {
                     throw new ReportRefusedException(
-                            path + ", which the ledger names, is missing on HDFS; " + remedy(path), failure);
+                            Message.of("report.part-missing").with("path", path).with("remedy", remedy(path)), failure);
                 }
                 if (condition.startsWith("FAILED_READ_FILE")) {
                     throw new IOException(path + " can't be read; if it is damaged, " + remedy(path), failure);
@@ -101,15 +102,16 @@ public final class SealedParts {
     }
 
     /** Names of files are foreign text, so none stands in a command that people may copy. */
-    private String remedy(String path) {
+    private Message remedy(String path) {
         String name = "/" + new Path(path).getName();
         return entries.stream()
                 .filter(entry -> entry.parts(Part.Kind.CURATED).stream()
                         .anyMatch(part -> part.path().endsWith(name)))
                 .findFirst()
                 .map(LedgerEntry::file)
-                .map(file -> "process the file " + file.name() + " again: ./landfall reprocess " + file.dataset()
-                        + " --file …")
-                .orElse("process its file again");
+                .map(file -> Message.of("report.reprocess-file")
+                        .with("file", file.name())
+                        .with("dataset", file.dataset()))
+                .orElse(Message.of("report.reprocess"));
     }
 }

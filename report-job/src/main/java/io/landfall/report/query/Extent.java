@@ -1,6 +1,7 @@
 package io.landfall.report.query;
 
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Glob;
 import io.landfall.report.form.ReportRefusedException;
 import java.time.LocalDate;
@@ -33,7 +34,7 @@ public record Extent(Optional<LocalDate> from, Optional<LocalDate> to, Optional<
             Glob glob = Glob.of(names);
             return file -> glob.matches(file.name());
         } catch (PatternSyntaxException e) {
-            throw new ReportRefusedException(names + " is not a pattern of file names; write one such as run_*.csv", e);
+            throw new ReportRefusedException(Message.of("report.bad-pattern").with("pattern", names), e);
         }
     }
 
@@ -45,10 +46,23 @@ public record Extent(Optional<LocalDate> from, Optional<LocalDate> to, Optional<
     /** For people. */
     @Override
     public String toString() {
-        String named = files.map(names -> "the files " + names).orElse("all files");
+        return inWords().english();
+    }
+
+    /** Its files and days, for people. */
+    public Message inWords() {
+        Message named = files.map(names -> Message.of("report.scope.files").with("names", names))
+                .orElse(Message.of("report.scope.all-files"));
         return hasDays()
-                ? named + ", " + from.map(LocalDate::toString).orElse("the first day") + " to "
-                        + to.map(LocalDate::toString).orElse("the last day")
+                ? Message.of("report.scope.days")
+                        .with("files", named)
+                        .with(
+                                "from",
+                                from.map(day -> Message.text(day.toString()))
+                                        .orElse(Message.of("report.scope.first-day")))
+                        .with(
+                                "to",
+                                to.map(day -> Message.text(day.toString())).orElse(Message.of("report.scope.last-day")))
                 : named;
     }
 }

@@ -78,8 +78,10 @@ public final class FormQueries implements Results {
             return new BigDecimal(text);
         } catch (NumberFormatException e) {
             throw new ReportRefusedException(
-                    "contract " + source.contract().dataset() + ": landfall.report.options." + name + ": " + text
-                            + " must be a number",
+                    Message.of("report.option-no-number")
+                            .with("dataset", source.contract().dataset())
+                            .with("option", name)
+                            .with("value", text),
                     e);
         }
     }
@@ -92,8 +94,8 @@ public final class FormQueries implements Results {
         ResultTable known = results.get(name);
         if (known == null) {
             known = computed(name, view(name))
-                    .orElseThrow(() -> new ReportRefusedException(name + " has more than " + MOST_ROWS
-                            + " rows, too many for a document; sum them up, or add LIMIT"));
+                    .orElseThrow(() -> new ReportRefusedException(
+                            Message.of("report.many-rows").with("query", name).with("max", MOST_ROWS)));
         }
         return known;
     }
@@ -133,7 +135,8 @@ public final class FormQueries implements Results {
         Optional<Throwable> mistake = QueryFailure.mistake(failure);
         if (mistake.isPresent()) {
             String why = QueryFailure.summary(String.valueOf(mistake.get().getMessage()));
-            throw new ReportRefusedException(source.form().folder().resolve(query + ".sql") + ": " + why, failure);
+            throw new ReportRefusedException(
+                    Message.text(source.form().folder().resolve(query + ".sql") + ": " + why), failure);
         }
     }
 
@@ -156,8 +159,9 @@ public final class FormQueries implements Results {
     public ChartFile chart(String name) {
         ChartFile chart = source.form().file().charts().get(name);
         if (chart == null) {
-            throw new ReportRefusedException("{{chart." + name + "}}: form.yaml has no chart " + name + "; it has "
-                    + String.join(", ", source.form().file().charts().keySet()));
+            throw new ReportRefusedException(Message.of("report.unknown-chart")
+                    .with("chart", name)
+                    .with("charts", source.form().file().charts().keySet()));
         }
         return chart;
     }
@@ -177,8 +181,9 @@ public final class FormQueries implements Results {
             return known;
         }
         if (!waiting.add(name)) {
-            throw new ReportRefusedException(
-                    "queries of the form " + source.form().name() + " need each other: " + String.join(", ", waiting));
+            throw new ReportRefusedException(Message.of("report.query-cycle")
+                    .with("form", source.form().name())
+                    .with("queries", waiting));
         }
         String sql = source.form().queries().get(name);
         Dataset<Row> made = sql == null ? table(name, waiting) : query(name, sql, waiting);
@@ -194,11 +199,12 @@ public final class FormQueries implements Results {
             view("rows", waiting);
         }
         return tables.table(name)
-                .orElseThrow(() -> new ReportRefusedException("the form "
-                        + source.form().name() + " has no query " + name + ".sql, and the dataset "
-                        + source.contract().dataset() + " no table " + name + "; there are "
-                        + String.join(", ", source.form().queries().keySet()) + ", "
-                        + String.join(", ", ReportTables.names(source))));
+                .orElseThrow(() -> new ReportRefusedException(Message.of("report.unknown-query")
+                        .with("form", source.form().name())
+                        .with("name", name)
+                        .with("dataset", source.contract().dataset())
+                        .with("queries", source.form().queries().keySet())
+                        .with("tables", ReportTables.names(source))));
     }
 
     /** In brackets, so that nothing but a query is accepted. */
@@ -235,7 +241,8 @@ public final class FormQueries implements Results {
         Dataset<Row> kept = spark.createDataFrame(rows, query.schema());
         kept.createOrReplaceTempView("`" + name + "`");
         views.put(name, kept);
-        ResultTable result = new ResultTable(name, List.of(query.columns()), rows);
+        ResultTable result = new ResultTable(
+                name, List.of(query.columns()), Explanations.inWords(rows, query.schema(), source.language()));
         results.put(name, result);
         return Optional.of(result);
     }
@@ -248,6 +255,7 @@ public final class FormQueries implements Results {
     private static ReportRefusedException mistake(FormFolder form, String name, AnalysisException e) {
         String line = e.line().isDefined() ? ":" + (((Number) e.line().get()).intValue() - 1) : "";
         String message = QueryFailure.summary(e.message());
-        return new ReportRefusedException(form.folder().resolve(name + ".sql") + line + ": " + message, e);
+        return new ReportRefusedException(
+                Message.text(form.folder().resolve(name + ".sql") + line + ": " + message), e);
     }
 }

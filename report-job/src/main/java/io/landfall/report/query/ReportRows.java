@@ -13,6 +13,7 @@ import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormFile.Kind;
 import io.landfall.contract.form.FormFile.Role;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
@@ -91,7 +92,8 @@ final class ReportRows {
                         lit(String.join(", ", rule.columns())).as("column"),
                         lit(KeyRule.RULE).as("rule"),
                         col(KEY_TEXT).as("value"),
-                        lit(KeyRule.REASON).as("reason"));
+                        lit(KeyRule.REASON).as("reason"),
+                        lit(Json.pretty(KeyRule.CODED_REASON)).as("coded"));
     }
 
     /** Counts the rows that a reader of the files would miss. Rows of other days are not among them. */

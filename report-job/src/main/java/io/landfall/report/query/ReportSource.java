@@ -12,6 +12,7 @@ import io.landfall.contract.form.FormFile.Option;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -49,8 +50,9 @@ public record ReportSource(
         all = List.copyOf(all);
         List<String> problems = FormCheck.problems(form, contract, binding);
         if (!problems.isEmpty()) {
-            throw new ReportRefusedException(
-                    "contract " + contract.dataset() + ": landfall.report." + String.join("; ", problems));
+            throw new ReportRefusedException(Message.of("report.bad-binding")
+                    .with("dataset", contract.dataset())
+                    .with("problems", problems));
         }
     }
 

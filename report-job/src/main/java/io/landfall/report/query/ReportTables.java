@@ -175,7 +175,7 @@ final class ReportTables {
     private Dataset<Row> rejects() {
         StructType schema =
                 StructType.fromDDL("_file_id STRING, _generation INT, line BIGINT, `column` STRING, rule STRING,"
-                        + " value STRING, reason STRING, raw STRING");
+                        + " value STRING, reason STRING, raw STRING, coded STRING");
         Dataset<Row> files = table(
                 "_file_id STRING, file STRING",
                 sealed.stream()
@@ -183,11 +183,10 @@ final class ReportTables {
                                 entry.file().fileId(), entry.file().name()))
                         .toList());
         Dataset<Row> quarantined = CuratedRows.read(spark, root, schema, sealed, Part.Kind.QUARANTINE);
-        return rows().rejected()
+        Dataset<Row> all = rows().rejected()
                 .map(replaced -> quarantined.unionByName(replaced, true))
-                .orElse(quarantined)
-                .join(files, CuratedRows.FILE_ID)
-                .withColumnRenamed("column", "column_name");
+                .orElse(quarantined);
+        return Explanations.addTo(all).join(files, CuratedRows.FILE_ID).withColumnRenamed("column", "column_name");
     }
 
     /** Values of the files' companions. */

@@ -1,5 +1,6 @@
 package io.landfall.report.query;
 
+import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -69,8 +70,10 @@ public final class Scope {
     public int row(String query, String column) {
         ResultTable table = results.apply(query);
         if (!table.has(column)) {
-            throw new ReportRefusedException("{{" + query + "." + column + "}}: " + query + " has no column " + column
-                    + "; it has " + String.join(", ", table.columns()));
+            throw new ReportRefusedException(Message.of("report.unknown-column")
+                    .with("query", query)
+                    .with("column", column)
+                    .with("columns", table.columns()));
         }
         Integer row = rows.get(query);
         if (row != null) {

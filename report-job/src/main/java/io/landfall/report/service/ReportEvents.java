@@ -8,6 +8,7 @@ import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.report.ReportOutcome;
 import io.landfall.report.ReportOutcome.Ready;
@@ -43,8 +44,11 @@ final class ReportEvents {
         events.add(event(ready.report().reportId() + "-ready", key, ready.madeAt(), ready.report()));
         ready.report()
                 .commandId()
-                .ifPresent(commandId -> events.add(
-                        result(commandId, Outcome.DONE, ready.report().title() + " is in the outbox", ready.madeAt())));
+                .ifPresent(commandId -> events.add(result(
+                        commandId,
+                        Outcome.DONE,
+                        Message.of("report.ready").with("title", ready.report().title()),
+                        ready.madeAt())));
         return events;
     }
 
@@ -55,7 +59,7 @@ final class ReportEvents {
         refused.failure()
                 .commandId()
                 .ifPresent(commandId ->
-                        events.add(result(commandId, outcome, refused.failure().message(), now)));
+                        events.add(result(commandId, outcome, refused.failure().coded(), now)));
         return events;
     }
 
@@ -75,12 +79,18 @@ final class ReportEvents {
     }
 
     /** The result of a command. */
-    static StageEvent result(String commandId, Outcome outcome, String message, Instant time) {
+    static StageEvent result(String commandId, Outcome outcome, Message message, Instant time) {
         return event(
                 commandId + "-result",
                 commandId,
                 time,
-                new CommandResult(commandId, outcome, UntrustedText.line(message, MOST_CHARACTERS)));
+                new CommandResult(
+                        commandId,
+                        outcome,
+                        UntrustedText.line(message.english(), MOST_CHARACTERS),
+                        Optional.empty(),
+                        Optional.empty(),
+                        message));
     }
 
     private static StageEvent event(String id, String key, Instant time, EventData data) {

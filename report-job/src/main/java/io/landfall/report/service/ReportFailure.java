@@ -1,5 +1,6 @@
 package io.landfall.report.service;
 
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.io.IOException;
 import java.util.Objects;
@@ -29,7 +30,7 @@ final class ReportFailure {
     }
 
     /** The reason, in one line for people. */
-    static String reason(Throwable thrown) {
+    static Message reason(Throwable thrown) {
         String message = Objects.requireNonNullElse(thrown.getMessage(), "").strip();
         String line = message.lines().findFirst().orElse("");
         String reason = thrown.getClass().equals(IOException.class)
@@ -37,8 +38,8 @@ final class ReportFailure {
                 : thrown.getClass().getSimpleName() + (line.isEmpty() ? "" : ": " + line);
         String excerpt = UntrustedText.line(reason, MOST_CHARACTERS);
         return isOutOfMemory(thrown)
-                ? excerpt + "; ask for fewer days, or give Spark's executors more memory"
-                : excerpt;
+                ? Message.of("report.out-of-memory").with("error", excerpt)
+                : Message.text(excerpt);
     }
 
     private static boolean isOutOfMemory(Throwable thrown) {

@@ -5,6 +5,7 @@ import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
 import io.landfall.report.Contracts;
 import io.landfall.report.ReportJob;
 import io.landfall.report.ReportOutcome;
@@ -123,7 +124,7 @@ public final class ReportRequestHandler {
         if (answer.isEmpty() || !send(answer.get())) {
             return false;
         }
-        state.works("reports are made again");
+        state.works(Message.of("service.report.running"));
         return true;
     }
 
@@ -136,15 +137,16 @@ public final class ReportRequestHandler {
                 for (ReportReady report : outdated.of(changed.dataset())) {
                     answers.add(ReportEvents.again(report, clock.instant()));
                 }
-                String message = "reports that are made again: " + answers.size();
+                Message message = Message.of("report.revised").with("reports", answers.size());
                 answers.add(ReportEvents.result(command, Outcome.DONE, message, clock.instant()));
                 return Optional.of(answers);
             } catch (ReportRefusedException e) {
-                String message = String.valueOf(e.getMessage());
+                Message message = e.coded();
                 return Optional.of(List.of(ReportEvents.result(command, Outcome.REFUSED, message, clock.instant())));
             } catch (IOException e) {
-                state.fails("the reports of " + changed.dataset() + " can't be compared with its files: "
-                        + ReportFailure.reason(e));
+                state.fails(Message.of("service.report.not-compared")
+                        .with("dataset", changed.dataset())
+                        .with("error", ReportFailure.reason(e)));
                 pause(pause);
             }
         }
@@ -161,7 +163,7 @@ public final class ReportRequestHandler {
                         withdrawn.file().key());
                 return true;
             } catch (IOException e) {
-                state.fails("reports of a withdrawn file can't be removed from the outbox: " + ReportFailure.reason(e));
+                state.fails(Message.of("service.report.not-removed").with("error", ReportFailure.reason(e)));
                 pause(pause);
             }
         }
@@ -192,7 +194,7 @@ public final class ReportRequestHandler {
     private Optional<List<StageEvent>> make(ReportScope request, Attempts.Store attempts) throws InterruptedException {
         int failed = attempts.last().failed();
         state.resume(attempts.last().published());
-        String reason = "the report service ended while it made the report; ask for fewer days, or give it more memory";
+        Message reason = Message.of("report.service-ended");
         while (isOpen() && failed < MOST_ATTEMPTS) {
             attempts.keep(new Attempts(failed, true, state.isFailing()));
             try {
@@ -216,8 +218,7 @@ public final class ReportRequestHandler {
         if (!isOpen()) {
             return Optional.empty();
         }
-        String message = "the report failed " + failed + " times: " + reason
-                + ". See the log of the report service; request the report again when the cause is removed";
+        Message message = Message.of("report.failed").with("attempts", failed).with("reason", reason);
         return Optional.of(
                 ReportEvents.failed(ReportJob.refused(request, request.reportId("report"), message), clock.instant()));
     }
@@ -229,11 +230,15 @@ public final class ReportRequestHandler {
         return outcome;
     }
 
-    private void pauseAfter(ReportScope request, Attempts.Store attempts, int failed, String reason)
+    private void pauseAfter(ReportScope request, Attempts.Store attempts, int failed, Message reason)
             throws InterruptedException {
         if (failed > 1) {
-            state.fails("the report for " + request.scope() + " of " + request.dataset() + " failed " + failed
-                    + " times and is tried " + MOST_ATTEMPTS + " times: " + reason);
+            state.fails(Message.of("service.report.retrying")
+                    .with("scope", request.scope())
+                    .with("dataset", request.dataset())
+                    .with("attempts", failed)
+                    .with("max", MOST_ATTEMPTS)
+                    .with("reason", reason));
         }
         attempts.keep(new Attempts(failed, false, state.isFailing()));
         if (failed < MOST_ATTEMPTS) {
@@ -243,7 +248,7 @@ public final class ReportRequestHandler {
 
     /** Whether the failure was caused by unavailable infrastructure. Returns after it is available again. */
     private boolean hasWaitedForInfrastructure(Attempts.Store attempts, int failed) throws InterruptedException {
-        Optional<String> away = away();
+        Optional<Message> away = away();
         boolean waits = away.isPresent();
         for (Duration pause = firstPause; away.isPresent() && isOpen(); pause = longer(pause)) {
             LOG.warn("{}; next attempt in {} ms", away.get(), pause.toMillis());
@@ -251,13 +256,13 @@ public final class ReportRequestHandler {
             pause(pause);
             away = away();
             if (away.isPresent()) {
-                state.fails("reports wait until this works: " + away.get());
+                state.fails(Message.of("service.report.waiting").with("error", away.get()));
             }
         }
         return waits;
     }
 
-    private Optional<String> away() {
+    private Optional<Message> away() {
         try {
             infrastructure.check();
             return Optional.empty();

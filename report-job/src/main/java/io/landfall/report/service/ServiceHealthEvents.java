@@ -4,6 +4,7 @@ import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.message.Message;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -35,21 +36,21 @@ final class ServiceHealthEvents {
     }
 
     /** Reports that the service is failing. */
-    void fails(String detail) throws InterruptedException {
+    void fails(Message detail) throws InterruptedException {
         if (!failing) {
             failing = publish(ServiceState.FAILING, detail);
         }
     }
 
     /** Reports that the service works. */
-    void works(String detail) throws InterruptedException {
+    void works(Message detail) throws InterruptedException {
         if (failing) {
             failing = !publish(ServiceState.RUNNING, detail);
         }
     }
 
     /** Publishes a state. Returns false if that failed; the next call tries again. */
-    private boolean publish(ServiceState state, String detail) throws InterruptedException {
+    private boolean publish(ServiceState state, Message detail) throws InterruptedException {
         Instant now = clock.instant();
         try {
             events.send(List.of(new StageEvent(

@@ -1,5 +1,6 @@
 package io.landfall.report.spark;
 
+import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
 import java.time.Duration;
 import java.util.Timer;
@@ -52,10 +53,7 @@ public final class TimeLimit implements AutoCloseable {
      */
     public void explain(Exception failure) {
         if (isOver) {
-            throw new ReportRefusedException(
-                    "its queries took longer than " + limit.toSeconds()
-                            + " s; ask for fewer days, make them simpler, or set LANDFALL_REPORT_TIME",
-                    failure);
+            throw new ReportRefusedException(Message.of("report.timeout").with("seconds", limit.toSeconds()), failure);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.report.template;
 
+import io.landfall.contract.message.Message;
 import io.landfall.report.document.Cell;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.query.ResultTable;
@@ -87,8 +88,11 @@ public final class Formats {
             return other(value, pattern);
         } catch (IllegalArgumentException e) {
             throw new ReportRefusedException(
-                    "form.yaml: formats: " + table.name() + "." + column + " can't be written with the pattern '"
-                            + pattern + "': " + e.getMessage(),
+                    Message.of("report.bad-format")
+                            .with("query", table.name())
+                            .with("column", column)
+                            .with("pattern", pattern)
+                            .with("error", e.getMessage()),
                     e);
         }
     }

@@ -1,5 +1,6 @@
 package io.landfall.report.template;
 
+import io.landfall.contract.message.Message;
 import io.landfall.report.document.Cell;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.query.Scope;
@@ -64,8 +65,9 @@ final class TemplateFiller {
     private int fillSection(List<Element> blocks, int first, List<Mark> marks, Scope scope) {
         Mark opening = marks.get(0);
         if (opening.ends()) {
-            throw new ReportRefusedException(opening.text() + " has no beginning; put {{#" + opening.query()
-                    + "}} before it, in a paragraph or row on the same level");
+            throw new ReportRefusedException(Message.of("report.no-beginning")
+                    .with("mark", opening.text())
+                    .with("query", opening.query()));
         }
         int depth = 1;
         for (int last = first; last < blocks.size(); last++) {
@@ -82,8 +84,8 @@ final class TemplateFiller {
                 }
             }
         }
-        throw new ReportRefusedException(opening.text() + " has no end; put {{/" + opening.query()
-                + "}} behind it, in a paragraph or row on the same level");
+        throw new ReportRefusedException(
+                Message.of("report.no-end").with("mark", opening.text()).with("query", opening.query()));
     }
 
     /** The blocks of a section, without those that held only its marks. */

@@ -1,5 +1,6 @@
 package io.landfall.report.template;
 
+import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -67,12 +68,13 @@ final class WordFile implements AutoCloseable {
      */
     static WordFile open(Path template) throws IOException {
         if (!Files.isRegularFile(template)) {
-            throw new ReportRefusedException(template + " is missing; save a Word document there");
+            throw new ReportRefusedException(Message.of("report.no-template").with("path", template));
         }
         try (InputStream bytes = Files.newInputStream(template)) {
             return new WordFile(OPCPackage.open(bytes));
         } catch (InvalidFormatException | OpenXML4JRuntimeException | UnsupportedFileFormatException | SAXException e) {
-            throw new ReportRefusedException(template + " is no Word document (.docx): " + e.getMessage(), e);
+            throw new ReportRefusedException(
+                    Message.of("report.bad-template").with("path", template).with("error", e.getMessage()), e);
         }
     }
 

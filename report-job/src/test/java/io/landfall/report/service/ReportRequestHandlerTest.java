@@ -10,6 +10,7 @@ import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
 import io.landfall.report.ContractFolder;
 import io.landfall.report.ReportJob;
 import io.landfall.report.ReportOutcome;
@@ -54,6 +55,8 @@ class ReportRequestHandlerTest {
                 .extracting(StageEvent::id)
                 .containsExactly("climate-summary-climate-daily-2026-01-01-end-c-1-ready", "c-1-result");
         assertThat(sent.events.get(1).data())
+                .usingRecursiveComparison()
+                .ignoringFields("coded")
                 .isEqualTo(new CommandResult("c-1", Outcome.DONE, "Climate summary is in the outbox"));
     }
 
@@ -94,6 +97,8 @@ class ReportRequestHandlerTest {
         assertThat(sent.events)
                 .extracting(StageEvent::data)
                 .first()
+                .usingRecursiveComparison()
+                .ignoringFields("coded")
                 .isEqualTo(new ServiceChanged(
                         "report", ServiceState.FAILING, "reports wait until this works: no NameNode answers"));
         assertThat(sent.events)
@@ -198,7 +203,7 @@ class ReportRequestHandlerTest {
                 contracts.of(request.dataset());
                 return SampleEvents.ready(request);
             } catch (io.landfall.report.form.ReportRefusedException e) {
-                return ReportJob.refused(request, "report-x", String.valueOf(e.getMessage()));
+                return ReportJob.refused(request, "report-x", Message.text(String.valueOf(e.getMessage())));
             }
         };
         desk(reports, folder).serve(SampleEvents.sealed(SampleEvents.FILE), attempts);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.form.ChartFile;
+import io.landfall.contract.message.Message;
 import io.landfall.report.DocumentTexts;
 import io.landfall.report.document.Cell;
 import io.landfall.report.form.ReportRefusedException;
@@ -184,7 +185,7 @@ class WordReportTest {
 
             @Override
             public ChartFile chart(String name) {
-                throw new ReportRefusedException(name);
+                throw new ReportRefusedException(Message.text(name));
             }
         };
         return WordReport.fill(

@@ -1,6 +1,7 @@
 package io.landfall.deployer.health;
 
 import io.landfall.contract.event.EventData.ServiceState;
+import io.landfall.contract.message.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -18,12 +19,14 @@ record CertificateEnd(Instant end) implements HealthCheck {
     @Override
     public Optional<ServiceHealth> judge(Instant now) {
         if (now.isBefore(end.minus(IN_TIME))) {
-            return Optional.of(new ServiceHealth(ServiceState.RUNNING, "The certificate is valid."));
+            return Optional.of(new ServiceHealth(ServiceState.RUNNING, Message.of("service.certificate.valid")));
         }
+        LocalDate day = LocalDate.ofInstant(end, ZoneOffset.UTC);
         boolean over = !now.isBefore(end);
         return Optional.of(new ServiceHealth(
                 over ? ServiceState.DOWN : ServiceState.FAILING,
-                "The certificate of the web interfaces %s on %s. Replace the file in LANDFALL_TLS_FILE, and run deploy.sh."
-                        .formatted(over ? "expired" : "expires", LocalDate.ofInstant(end, ZoneOffset.UTC))));
+                over
+                        ? Message.of("service.certificate.expired").with("day", day)
+                        : Message.of("service.certificate.expires").with("day", day)));
     }
 }

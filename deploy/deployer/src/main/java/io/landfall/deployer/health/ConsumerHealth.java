@@ -1,6 +1,7 @@
 package io.landfall.deployer.health;
 
 import io.landfall.contract.event.EventData.ServiceState;
+import io.landfall.contract.message.Message;
 import io.landfall.deployer.kafka.ConsumerGroups.Progress;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +15,7 @@ final class ConsumerHealth {
     /** A service that is replaced or started with the others is back within this time. */
     static final Duration MAY_BE_AWAY = Duration.ofMinutes(2);
 
-    private final String lost;
+    private final Message lost;
     private final Duration longestEvent;
     private Optional<Instant> awaySince = Optional.empty();
     private Optional<Instant> stuckSince = Optional.empty();
@@ -26,7 +27,7 @@ final class ConsumerHealth {
      * @param lost what does not happen while it is away; a sentence
      * @param longestEvent how long it may take for one event
      */
-    ConsumerHealth(String lost, Duration longestEvent) {
+    ConsumerHealth(Message lost, Duration longestEvent) {
         this.lost = lost;
         this.longestEvent = longestEvent;
     }
@@ -46,8 +47,8 @@ final class ConsumerHealth {
             stuckSince = Optional.empty();
             return Duration.between(since, now).compareTo(MAY_BE_AWAY) < 0
                     ? Optional.empty()
-                    : Optional.of(
-                            new ServiceHealth(ServiceState.DOWN, lost + " Start it again; its log says why it ended."));
+                    : Optional.of(new ServiceHealth(
+                            ServiceState.DOWN, Message.of("service.down").with("effect", lost)));
         }
         awaySince = Optional.empty();
         boolean goesOn =
@@ -55,7 +56,7 @@ final class ConsumerHealth {
         done = progress.get().done();
         if (goesOn) {
             stuckSince = Optional.empty();
-            return Optional.of(new ServiceHealth(ServiceState.RUNNING, "It works again."));
+            return Optional.of(new ServiceHealth(ServiceState.RUNNING, Message.of("service.running")));
         }
         Instant since = stuckSince.orElse(now);
         stuckSince = Optional.of(since);
@@ -63,8 +64,9 @@ final class ConsumerHealth {
                 ? Optional.empty()
                 : Optional.of(new ServiceHealth(
                         ServiceState.FAILING,
-                        lost + " It has been at the same event for "
-                                + Duration.between(since, now).toMinutes() + " minutes, and "
-                                + progress.get().left() + " wait. Its log says what it tries."));
+                        Message.of("service.stuck")
+                                .with("effect", lost)
+                                .with("minutes", Duration.between(since, now).toMinutes())
+                                .with("events", progress.get().left())));
     }
 }

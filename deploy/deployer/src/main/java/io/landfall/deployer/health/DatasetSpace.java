@@ -6,6 +6,7 @@ import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
 import java.io.IOException;
@@ -48,7 +49,7 @@ final class DatasetSpace implements HealthCheck {
         lastLook = now;
         Set<String> marked = new HashSet<>();
         hdfs.list(Layout.FULL).forEach(mark -> marked.add(mark.name()));
-        List<String> findings = new ArrayList<>();
+        List<Message> findings = new ArrayList<>();
         boolean isFull = false;
         for (Map.Entry<String, String> each :
                 contracts.current().map(ContractSet::contracts).orElse(Map.of()).entrySet()) {
@@ -57,19 +58,21 @@ final class DatasetSpace implements HealthCheck {
             boolean full = percent >= PERCENT;
             isFull |= full;
             if (percent >= NEARLY_FULL) {
-                findings.add(dataset + " takes " + percent + " % of its space" + (full ? ", its new files wait" : ""));
+                findings.add(Message.of("service.space.used")
+                        .with("dataset", dataset)
+                        .with("percent", percent)
+                        .with("effect", full ? Message.of("service.space.files-wait") : Message.NONE));
             }
             if (full != marked.contains(dataset)) {
                 mark(dataset, full);
             }
         }
         if (findings.isEmpty()) {
-            return Optional.of(new ServiceHealth(ServiceState.RUNNING, "Every dataset has enough space."));
+            return Optional.of(new ServiceHealth(ServiceState.RUNNING, Message.of("service.space.enough")));
         }
         return Optional.of(new ServiceHealth(
                 isFull ? ServiceState.DOWN : ServiceState.FAILING,
-                String.join("; ", findings) + ". Give it more with landfall.keep in its contract, or keep files for a"
-                        + " shorter time."));
+                Message.of("service.space.short").with("datasets", findings)));
     }
 
     private void mark(String dataset, boolean full) throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package io.landfall.deployer.health;
 
 import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,7 @@ final class HdfsMode implements HealthCheck {
         boolean full = state.dataNodes() > 0 && state.freeBytes() / state.dataNodes() < LEAST_BYTES;
         if (state.takesFiles() && !full) {
             fullSince = null;
-            return Optional.of(new ServiceHealth(ServiceState.RUNNING, "HDFS takes files."));
+            return Optional.of(new ServiceHealth(ServiceState.RUNNING, Message.of("service.hdfs.running")));
         }
         if (fullSince == null) {
             fullSince = now;
@@ -38,11 +39,6 @@ final class HdfsMode implements HealthCheck {
             return Optional.empty();
         }
         return Optional.of(new ServiceHealth(
-                ServiceState.DOWN,
-                full
-                        ? "The disk of HDFS is full, so that new files wait. Delete what others left there, or add a disk; 1.2 GB must"
-                                + " be free."
-                        : "HDFS is in safe mode and takes no files, so that new ones wait. Start the DataNodes that are away; if none"
-                                + " is, `hdfs dfsadmin -safemode leave` ends it."));
+                ServiceState.DOWN, full ? Message.of("service.hdfs.full") : Message.of("service.hdfs.safe-mode")));
     }
 }

@@ -1,6 +1,7 @@
 package io.landfall.deployer.health;
 
 import io.landfall.contract.event.EventData.ServiceState;
+import io.landfall.contract.message.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -48,10 +49,7 @@ final class JobHealth {
             awaySince = Optional.of(since);
             return Duration.between(since, now).compareTo(MAY_BE_AWAY) < 0
                     ? Optional.empty()
-                    : Optional.of(new ServiceHealth(
-                            ServiceState.DOWN,
-                            "Nothing lands. The logs of the deployer and of the JobManager say why"
-                                    + " it does not start. What lies in the inbox is taken when it is back."));
+                    : Optional.of(new ServiceHealth(ServiceState.DOWN, Message.of("service.job.down")));
         }
         awaySince = Optional.empty();
         count(seen.get(), now);
@@ -60,23 +58,23 @@ final class JobHealth {
             failing = true;
             return Optional.of(new ServiceHealth(
                     ServiceState.FAILING,
-                    "It was restarted " + restarts.size() + " times within " + REMEMBERED.toMinutes()
-                            + " minutes. Nothing is lost; if one file breaks it again and again, fail that file."));
+                    Message.of("service.job.restarts")
+                            .with("restarts", restarts.size())
+                            .with("minutes", REMEMBERED.toMinutes())));
         }
         if (Duration.between(alive, now).compareTo(MAY_LACK_CHECKPOINTS) > 0) {
             failing = true;
             return Optional.of(new ServiceHealth(
                     ServiceState.FAILING,
-                    "It has completed no checkpoint for "
-                            + Duration.between(alive, now).toMinutes()
-                            + " minutes. Look whether TaskManagers run, then at the space and the DataNodes of HDFS."));
+                    Message.of("service.job.no-checkpoint")
+                            .with("minutes", Duration.between(alive, now).toMinutes())));
         }
         boolean works = seen.get().checkpoint().filter(lastStart::isBefore).isPresent();
         if (!works || (failing && !restarts.isEmpty())) {
             return Optional.empty();
         }
         failing = false;
-        return Optional.of(new ServiceHealth(ServiceState.RUNNING, "It works again."));
+        return Optional.of(new ServiceHealth(ServiceState.RUNNING, Message.of("service.running")));
     }
 
     private void count(Seen seen, Instant now) {

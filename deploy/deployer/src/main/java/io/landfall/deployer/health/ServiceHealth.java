@@ -8,8 +8,4 @@ import io.landfall.contract.message.Message;
  *
  * @param detail what was seen, and what to do about it; for people
  */
-record ServiceHealth(ServiceState state, Message detail) {
-    ServiceHealth(ServiceState state, String detail) {
-        this(state, Message.uncoded(detail));
-    }
-}
+record ServiceHealth(ServiceState state, Message detail) {}

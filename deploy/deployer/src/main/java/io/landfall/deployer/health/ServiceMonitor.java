@@ -6,6 +6,7 @@ import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.deployer.flink.FlinkRest;
 import io.landfall.deployer.kafka.ConsumerGroups;
@@ -89,8 +90,8 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
         this.groups = new ConsumerGroups(bootstrapServers);
         checks.put(HDFS, new HdfsMode(hdfs));
         checks.put(SPACE, new DatasetSpace(hdfs));
-        checks.put(PUBLISH, new ServiceNotes(hdfs, Layout.UNPUBLISHED, "All rows are published."));
-        checks.put(COLLECT, new ServiceNotes(hdfs, Layout.UNCOLLECTED, "All APIs answer."));
+        checks.put(PUBLISH, new ServiceNotes(hdfs, Layout.UNPUBLISHED, Message.of("service.publish.running")));
+        checks.put(COLLECT, new ServiceNotes(hdfs, Layout.UNCOLLECTED, Message.of("service.collect.running")));
         certificateEnd.ifPresent(end -> checks.put(CERTIFICATE, new CertificateEnd(end)));
         this.deploying = deploying;
         this.publisher = publisher;
@@ -140,8 +141,8 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
 
     private void forget() {
         job = new JobHealth();
-        readers.put(REPORT, new ConsumerHealth("No report is made.", Duration.ofMinutes(15)));
-        readers.put(BOT, new ConsumerHealth("The chat shows nothing new.", Duration.ofMinutes(5)));
+        readers.put(REPORT, new ConsumerHealth(Message.of("service.report.effect"), Duration.ofMinutes(15)));
+        readers.put(BOT, new ConsumerHealth(Message.of("service.bot.effect"), Duration.ofMinutes(5)));
     }
 
     private void lookAtJob(Instant now) throws IOException, InterruptedException {
@@ -156,11 +157,12 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
             Optional<String> cause = seen.isPresent() && change.state() == ServiceState.FAILING
                     ? flink.lastFailure(seen.get().id())
                     : Optional.empty();
-            String detail = change.detail()
-                    + cause.map(text -> " The last failure: "
-                                    + UntrustedText.line(
-                                            text.lines().findFirst().orElse(""), LONGEST_CAUSE))
-                            .orElse("");
+            Message detail = cause.map(
+                            text -> UntrustedText.line(text.lines().findFirst().orElse(""), LONGEST_CAUSE))
+                    .map(error -> Message.of("service.job.last-failure")
+                            .with("detail", change.detail())
+                            .with("error", error))
+                    .orElse(change.detail());
             publish(JOB, new ServiceHealth(change.state(), detail), now);
         }
     }

@@ -19,14 +19,14 @@ final class ServiceNotes implements HealthCheck {
 
     private final WebHdfs hdfs;
     private final String folder;
-    private final String allIsWell;
+    private final Message allIsWell;
 
     /**
      * Reads the notes in a folder.
      *
      * @param allIsWell what is said when there are none
      */
-    ServiceNotes(WebHdfs hdfs, String folder, String allIsWell) {
+    ServiceNotes(WebHdfs hdfs, String folder, Message allIsWell) {
         this.hdfs = hdfs;
         this.folder = folder;
         this.allIsWell = allIsWell;

@@ -3,6 +3,7 @@ package io.landfall.deployer.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.event.EventData.ServiceState;
+import io.landfall.contract.message.Message;
 import io.landfall.deployer.kafka.ConsumerGroups.Progress;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class ConsumerHealthTest {
     private static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
 
-    private final ConsumerHealth reader = new ConsumerHealth("No report is made.", Duration.ofMinutes(15));
+    private final ConsumerHealth reader =
+            new ConsumerHealth(Message.of("service.report.effect"), Duration.ofMinutes(15));
 
     @Test
     void isDownWhenNoOneHasReadForTwoMinutes() {
