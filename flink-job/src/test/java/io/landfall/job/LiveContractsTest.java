@@ -307,8 +307,8 @@ class LiveContractsTest {
         assertThat(RunningJob.query("SELECT _row, reason FROM " + job.parquet(entry, Part.Kind.QUARANTINE)
                         + " WHERE rule = 'unique' ORDER BY _row"))
                 .containsExactly(
-                        "2999|'code': row 5 has the same, and it must be unique",
-                        "3001|'day', 'place': row 7 has the same, and it must be unique");
+                        "2999|'code': line 6 has the same, and it must be unique",
+                        "3001|'day', 'place': line 8 has the same, and it must be unique");
     }
 
     private static void dropIntoInbox(String name, String content) throws IOException {

@@ -105,7 +105,7 @@ public final class RowValidator {
                 vector.markAllMissing();
             }
         }
-        keys.check(batch.firstRow(), batch.rows(), scratch.columns, broken);
+        keys.check(batch, scratch.columns, broken);
         return typed(batch);
     }
 

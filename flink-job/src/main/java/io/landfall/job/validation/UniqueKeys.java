@@ -3,6 +3,7 @@ package io.landfall.job.validation;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.message.Message;
 import io.landfall.format.text.EightBytes;
+import io.landfall.job.parsing.SliceBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,9 @@ final class UniqueKeys {
     /** For rows of the batch that repeat a key what is wrong with them. */
     private final Map<Integer, Message> reasons = new HashMap<>();
 
+    /** Lines are kept relative to it: those of a topic are offsets, which need more than 32 bits. */
+    private long lineBefore;
+
     /** Columns that form a key, by their places, and the keys of the file so far. */
     private record Key(List<Integer> columns, String names, HashTable seen) {}
 
@@ -37,28 +41,29 @@ final class UniqueKeys {
     }
 
     /** Checks the rows of a batch that break no other rule. A file begins with its row 1. */
-    void check(long firstRow, int rows, List<ColumnVector> vectors, RowViolations broken) {
-        if (keys.isEmpty()) {
+    void check(SliceBatch batch, List<ColumnVector> vectors, RowViolations broken) {
+        if (keys.isEmpty() || batch.rows() == 0) {
             return;
         }
         reasons.clear();
+        if (batch.firstRow() == 1) {
+            keys.forEach(key -> key.seen().clear());
+            lineBefore = batch.line(0) - 1;
+        }
         for (Key key : keys) {
-            if (firstRow == 1) {
-                key.seen().clear();
-            }
-            for (int row = 0; row < rows; row++) {
+            for (int row = 0; row < batch.rows(); row++) {
                 if (!broken.contains(row) && isWhole(key, vectors, row)) {
                     long earlier = key.seen()
                             .put(
                                     hash(key, vectors, row, FACTOR),
                                     hash(key, vectors, row, OTHER_FACTOR),
-                                    firstRow + row);
+                                    batch.line(row) - lineBefore);
                     if (earlier > 0) {
                         reasons.put(
                                 row,
                                 Message.of("row.unique")
                                         .with("columns", key.names())
-                                        .with("row", earlier));
+                                        .with("line", lineBefore + earlier));
                         broken.add(row, key.columns().get(0), RULE);
                     }
                 }
