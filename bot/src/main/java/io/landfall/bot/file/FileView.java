@@ -82,6 +82,9 @@ public record FileView(
 
     /** What is different from the version before, in words. */
     public String changes(FileView before, Texts texts) {
+        if (state.equals("withdrawn")) {
+            return "";
+        }
         List<String> changes = new ArrayList<>();
         if (!content.isEmpty() && !before.content.isEmpty() && !content.equals(before.content)) {
             changes.add(texts.get("changed.content"));
