@@ -2,6 +2,7 @@ package io.landfall.local.system;
 
 import io.landfall.deployer.terminal.Refusal;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads {@code KEY=VALUE} lines as they stand in {@code .env}: {@code #} starts a comment line, one pair of quotes
- * around a value is taken off, nothing is expanded.
+ * around a value is taken off, nothing is expanded. {@code deploy/settings.sh} reads the same for the scripts.
  */
 public final class EnvFile {
     private static final Pattern LINE = Pattern.compile("(?:export\\s+)?([A-Za-z_][A-Za-z0-9_]*)\\s*=(.*)");
@@ -32,9 +33,9 @@ public final class EnvFile {
         Map<String, String> values = new LinkedHashMap<>();
         List<String> problems = new ArrayList<>();
         int number = 0;
-        for (String raw : Files.readAllLines(file)) {
+        for (String raw : lines(file)) {
             number++;
-            String line = raw.strip();
+            String line = raw.replaceFirst("^\\uFEFF", "").strip();
             if (line.isEmpty() || line.startsWith("#")) {
                 continue;
             }
@@ -49,6 +50,14 @@ public final class EnvFile {
             throw Refusal.wrongInput(String.join("\n", problems));
         }
         return values;
+    }
+
+    private static List<String> lines(Path file) throws IOException {
+        try {
+            return Files.readAllLines(file);
+        } catch (CharacterCodingException e) {
+            throw Refusal.wrongInput(file + ": must be saved as UTF-8");
+        }
     }
 
     private static String unquote(String value) {
