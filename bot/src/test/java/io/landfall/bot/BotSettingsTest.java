@@ -40,13 +40,13 @@ class BotSettingsTest {
                 Setting.WEB_ADDRESS, "host 1",
                 Setting.LANGUAGE, "fr",
                 Setting.MAIL_SERVER, "mail.example.org",
-                Setting.BOT_DATABASE, "jdbc:h2:file:bot",
+                Setting.BOT_DATABASE, "jdbc:sqlite:bot",
                 Setting.TELEGRAM_ALLOW, "anna");
         assertThatThrownBy(() -> with(wrong))
                 .hasMessageContaining("LANDFALL_WEB_ADDRESS: must be http://host:port")
                 .hasMessageContaining("LANDFALL_LANGUAGE=fr: must be one of en, ru")
                 .hasMessageContaining("LANDFALL_MAIL_SERVER: must be smtp://")
-                .hasMessageContaining("LANDFALL_BOT_DATABASE=jdbc:h2:file:bot: must be jdbc:postgresql://")
+                .hasMessageContaining("LANDFALL_BOT_DATABASE=jdbc:sqlite:bot: must be jdbc:postgresql://")
                 .hasMessageContaining("LANDFALL_TELEGRAM_ALLOW: anna is no id");
     }
 }

@@ -30,10 +30,11 @@ public final class Settings {
     /**
      * Reads all settings.
      *
-     * @param environment such as {@link System#getenv()}
+     * @param variables such as {@link System#getenv()}; {@link RetiredSettings} are ignored
      * @throws InvalidSettingsException with all invalid settings
      */
-    public static Settings of(Map<String, String> environment) {
+    public static Settings of(Map<String, String> variables) {
+        Map<String, String> environment = RetiredSettings.removeFrom(variables);
         Map<Setting, Object> values = new EnumMap<>(Setting.class);
         List<String> problems = new ArrayList<>();
         for (Setting setting : Setting.values()) {

@@ -38,6 +38,8 @@ public record LocalContext(Home home, Map<String, String> environment, Terminal 
 
     /** The system that the settings describe, which are read now. */
     public LandfallSystem system() throws IOException {
-        return new LandfallSystem(LocalSettings.load(home, environment));
+        LocalSettings settings = LocalSettings.load(home, environment);
+        settings.warnings().forEach(terminal::complain);
+        return new LandfallSystem(settings);
     }
 }

@@ -53,7 +53,9 @@ final class LogsCommand implements Callable<Integer> {
         LandfallSystem system = context.system();
         List<String> known =
                 system.everyProcess().stream().map(ProcessSpec::name).toList();
-        String only = Optional.ofNullable(process).orElse("");
+        String only = "operator".equals(process) // its name in 0.1
+                ? LandfallSystem.DEPLOYER
+                : Optional.ofNullable(process).orElse("");
         if (!only.isEmpty() && !known.contains(only)) {
             throw Refusal.wrongInput("no process " + Terminal.plain(only) + "; there are " + String.join(", ", known));
         }

@@ -1,6 +1,7 @@
 package io.landfall.local.system;
 
 import io.landfall.contract.settings.InvalidSettingsException;
+import io.landfall.contract.settings.RetiredSettings;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
 import io.landfall.deployer.terminal.Refusal;
@@ -75,6 +76,11 @@ public final class LocalSettings {
         } catch (InvalidSettingsException e) {
             throw Refusal.wrongInput(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** A line for each setting that is ignored. */
+    public List<String> warnings() {
+        return RetiredSettings.warnings(environment);
     }
 
     /** The tree. */

@@ -75,6 +75,20 @@ class LocalSettingsTest {
     }
 
     @Test
+    void startsWithTheSettingsOfTheFirstReleaseAndNamesTheirReplacements() throws IOException {
+        LocalSettings settings =
+                load(Map.of("LANDFALL_TEMPLATES", "templates", "LANDFALL_BOT_DATABASE", "jdbc:h2:file:./var/bot/bot"));
+
+        assertThat(settings.warnings())
+                .satisfiesExactly(
+                        line -> assertThat(line)
+                                .startsWith("LANDFALL_TEMPLATES is ignored: LANDFALL_REPORTS replaces it"),
+                        line -> assertThat(line)
+                                .startsWith("LANDFALL_BOT_DATABASE is ignored: PostgreSQL replaces H2"));
+        assertThat(settings.forBot().get("LANDFALL_BOT_DATABASE")).startsWith("jdbc:postgresql://127.0.0.1:");
+    }
+
+    @Test
     void refusesAForeignHdfsAndBroker() {
         assertThatThrownBy(() -> load(Map.of(
                         "LANDFALL_HDFS",
