@@ -2,6 +2,7 @@ package io.landfall.job;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.layout.LegacyLayout;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
@@ -14,11 +15,13 @@ import io.landfall.job.config.JobSettings;
 import io.landfall.job.control.CommandSource;
 import io.landfall.job.event.EventSink;
 import io.landfall.job.landing.Hdfs;
+import io.landfall.job.migration.Migration;
 import io.landfall.job.parsing.RawSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.flink.configuration.CheckpointingOptions;
@@ -35,12 +38,14 @@ public final class LandfallJob {
     /**
      * Submits the job.
      *
-     * @param arguments settings as NAME=VALUE, which go before the environment
+     * @param arguments settings as NAME=VALUE, which go before the environment; or {@link LegacyLayout#JOB}, which
+     *     submits the {@link Migration} instead
      * @throws InvalidSettingsException naming every wrong setting
      * @throws InvalidContractException naming every problem of every contract, if none were applied before
      */
     public static void main(String[] arguments) throws Exception {
-        Settings settings = Settings.of(environment(arguments));
+        boolean migrates = List.of(arguments).equals(List.of(LegacyLayout.JOB));
+        Settings settings = Settings.of(migrates ? environment() : environment(arguments));
         JobSettings job = JobSettings.of(settings);
         String hdfs = job.hdfs();
         JobContracts contracts = new JobContracts(() -> Hdfs.connect(hdfs));
@@ -49,6 +54,11 @@ public final class LandfallJob {
 
         StreamExecutionEnvironment env = StreamExecutionEnvironment.getExecutionEnvironment(
                 configuration(job, settings.duration(Setting.CHECKPOINT_INTERVAL)));
+        if (migrates) {
+            Migration.define(env, job, EventSink.to(kafka, contracts));
+            env.execute(LegacyLayout.JOB);
+            return;
+        }
         env.setParallelism(settings.count(Setting.PARALLELISM));
         Pipeline.Ends ends = new Pipeline.Ends(
                 new InboxSource(job, contracts),

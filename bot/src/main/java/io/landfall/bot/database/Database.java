@@ -65,6 +65,7 @@ public final class Database implements AutoCloseable {
         Database database = new Database(url, password);
         try {
             Connection open = database.connection(); // no other bot has it
+            LegacyTables.archive(open);
             FluentConfiguration schema = Flyway.configure()
                     .dataSource(url, null, password)
                     .schemas(open.getSchema())

@@ -63,6 +63,30 @@ class DatabaseTest {
     }
 
     @Test
+    void archivesTheTablesOfTheFirstReleaseAndNoOthers() throws Exception {
+        try (Database database = TestDatabase.open(folder)) {
+            database.change(transaction -> transaction.update("""
+                    create schema history;
+                    alter table flyway_schema_history set schema history;
+                    drop schema public cascade;
+                    create schema public;
+                    alter table history.flyway_schema_history set schema public;
+                    update flyway_schema_history set script = 'V1__first_tables.sql', checksum = 1 where version = '1';
+                    create table stranger as select 7 as user_id;
+                    create table mount as select 'inbox' as path;
+                    create table notes as select 3 as n"""));
+        }
+
+        try (Database database = TestDatabase.open(folder)) {
+            assertThat(TestDatabase.number(database, "select count(*) from mount"))
+                    .isZero();
+            assertThat(TestDatabase.number(database, "select count(*) from bot_0_1.mount"))
+                    .isOne();
+            assertThat(TestDatabase.number(database, "select n from notes")).isEqualTo(3);
+        }
+    }
+
+    @Test
     void livesBesideTheSchemaOfThePublishedRowsWhichIsCalledLikeTheirOwner() throws Exception {
         String url = TestDatabase.url(folder);
         try (Connection publisher = DriverManager.getConnection(url, PostgresServer.OWNER, TestDatabase.password());

@@ -132,6 +132,7 @@ public final class DeployerMain implements Callable<Integer> {
                 own,
                 new DeploymentSteps(rest, job, releases, acceptance, hdfs, parallelism, clock),
                 job,
+                new LegacyMigration(rest, files),
                 new SavepointCleanup(files),
                 client,
                 parallelism,

@@ -39,6 +39,7 @@ final class DeployerService {
     private final WantedRelease requests;
     private final DeploymentSteps steps;
     private final JobControl job;
+    private final LegacyMigration migration;
     private final SavepointCleanup savepoints;
     private final DailyCleanup dailyCleanup;
     private final DeployerKafkaClient client;
@@ -60,6 +61,7 @@ final class DeployerService {
             Release own,
             DeploymentSteps steps,
             JobControl job,
+            LegacyMigration migration,
             SavepointCleanup savepoints,
             DeployerKafkaClient client,
             int parallelism,
@@ -70,6 +72,7 @@ final class DeployerService {
         this.requests = new WantedRelease(releases, own);
         this.steps = steps;
         this.job = job;
+        this.migration = migration;
         this.savepoints = savepoints;
         this.dailyCleanup = new DailyCleanup(client);
         this.client = client;
@@ -79,7 +82,15 @@ final class DeployerService {
 
     /** Runs the loop once. */
     void runOnce() throws IOException, InterruptedException, StartException {
-        log.read();
+        if (migration.isPending(log.read())) {
+            deploying = true;
+            migration.advance(own.jar());
+            Thread.sleep(IDLE_POLL.toMillis());
+            return;
+        }
+        if (log.last().filter(LegacyMigration::isLegacy).isPresent()) {
+            chooseOwnRelease(); // also if an admin chose a release of 0.1, or was replacing one
+        }
         if (published < 0) {
             published = beforeLastCommand();
         }
@@ -171,6 +182,11 @@ final class DeployerService {
         if (meant.isPresent() && (!meant.get().own() || meant.get().release().equals(own.id()))) {
             return meant.get();
         }
+        return chooseOwnRelease();
+    }
+
+    private DeployedRelease chooseOwnRelease() throws IOException, InterruptedException {
+        Optional<DeployedRelease> meant = log.last().map(Deployment::result);
         releases.keep(own);
         DeployedRelease wanted = new DeployedRelease(own.id(), true, meant.flatMap(DeployedRelease::rescaled));
         Instant now = clock.instant();
@@ -188,7 +204,7 @@ final class DeployerService {
 
     private void publish() throws IOException, InterruptedException {
         for (Deployment step : log.behind(published)) {
-            if (!step.isOwnStart()) {
+            if (!step.isOwnStart() && !LegacyMigration.isLegacy(step)) {
                 publish(step);
             }
             published = step.number();

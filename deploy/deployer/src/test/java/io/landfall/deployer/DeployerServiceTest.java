@@ -131,6 +131,7 @@ class DeployerServiceTest {
                 new Release("1.0-abc", Path.of("unused"), List.of()),
                 new DeploymentSteps(flink, job, releases, gates, root, 1, clock),
                 job,
+                new LegacyMigration(flink, files),
                 new SavepointCleanup(files),
                 client,
                 1,

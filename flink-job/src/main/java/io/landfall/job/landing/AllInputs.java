@@ -65,8 +65,8 @@ final class AllInputs implements Inputs {
         }
     }
 
-    /** Removes what was fetched, since the unit has its own copies now. */
-    void remove(Claim claim) throws IOException {
+    @Override
+    public void remove(Claim claim) throws IOException {
         for (ClaimedFile file : claim.files()) {
             if (file.file().wasCollected()) {
                 hdfs.delete(Layout.collected(file.file().dataset(), file.file().fileId(), file.modified()));

@@ -34,4 +34,7 @@ interface Inputs {
      * @throws IOException if something other than the source fails
      */
     <T> T patiently(Input input, Callable<T> work) throws IOException, InaccessibleException;
+
+    /** Removes inputs that were kept only until their unit has its own copies. */
+    default void remove(Claim claim) throws IOException {}
 }

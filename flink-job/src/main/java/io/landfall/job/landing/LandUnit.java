@@ -49,7 +49,7 @@ public final class LandUnit {
     private final PinnedContracts contracts;
     private final Hdfs hdfs;
     private final Clock clock;
-    private final AllInputs inputs;
+    private final Inputs inputs;
     private final CopyFiles copies;
     private final LandCompanions companions;
     private final ContentHolders contents;
@@ -67,7 +67,11 @@ public final class LandUnit {
 
     /** Lands files of the inbox, and what the collector fetched, on this file system. */
     public LandUnit(JobSettings settings, Hdfs hdfs, Clock clock) {
-        this.inputs = new AllInputs(new InboxReader(settings.inbox()), hdfs);
+        this(settings, hdfs, clock, new AllInputs(new InboxReader(settings.inbox()), hdfs));
+    }
+
+    LandUnit(JobSettings settings, Hdfs hdfs, Clock clock, Inputs inputs) {
+        this.inputs = inputs;
         CopyFile copy = new CopyFile(inputs, hdfs);
         this.rangeBytes = settings.rangeBytes();
         this.contracts = new PinnedContracts(hdfs);

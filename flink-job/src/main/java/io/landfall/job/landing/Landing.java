@@ -57,7 +57,7 @@ public final class Landing {
     }
 
     /** Says that a file is whole. */
-    static StageEvent arrived(ClaimedFile file) {
+    public static StageEvent arrived(ClaimedFile file) {
         return StageEvent.ofFile(
                 file.file(),
                 file.arrivedAt(),

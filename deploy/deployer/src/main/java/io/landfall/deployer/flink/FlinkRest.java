@@ -3,6 +3,7 @@ package io.landfall.deployer.flink;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.hdfs.JsonHttpClient;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.LegacyLayout;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -50,6 +51,11 @@ public final class FlinkRest {
         /** Whether it will never run again. */
         public boolean hasEnded() {
             return ENDED.contains(state);
+        }
+
+        /** Whether it migrates the data of Landfall 0.1, and is not the streaming job. */
+        public boolean isMigration() {
+            return name.equals(LegacyLayout.JOB);
         }
     }
 

@@ -53,10 +53,17 @@ public final class JobControl {
         return flink.jobs().stream().filter(job -> !job.hasEnded()).findFirst();
     }
 
+    /** The job that migrates the data of Landfall 0.1, while it runs in place of the streaming job. */
+    public Optional<FlinkRest.Job> migration() throws IOException, InterruptedException {
+        return current().filter(FlinkRest.Job::isMigration);
+    }
+
     /** Whether the job is there and all its parts run. */
     public boolean runs() throws IOException, InterruptedException {
         Optional<FlinkRest.Job> job = current();
-        return job.isPresent() && allRun(flink.job(job.get().id()));
+        return job.isPresent()
+                && !job.get().isMigration()
+                && allRun(flink.job(job.get().id()));
     }
 
     /**
@@ -136,6 +143,11 @@ public final class JobControl {
             return Optional.empty();
         }
         String id = job.get().id();
+        if (job.get().isMigration()) {
+            say.accept("migration    interrupted; the next start continues it");
+            cancel(id);
+            return Optional.empty();
+        }
         long deadline = System.nanoTime() + TO_STOP.toNanos();
         String problem = "not written within " + TO_STOP.toSeconds() + " s";
         while (System.nanoTime() < deadline && !hasEnded(id)) {

@@ -267,7 +267,8 @@ public final class LandfallSystem {
     }
 
     private void checkJob() throws IOException, InterruptedException {
-        if (!job(line -> {}).runs()) {
+        JobControl control = job(line -> {});
+        if (!control.runs() && control.migration().isEmpty()) {
             throw new IOException("the job does not run"
                     + flink().jobs().stream()
                             .filter(job -> !job.hasEnded())

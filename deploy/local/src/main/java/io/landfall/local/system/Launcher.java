@@ -40,7 +40,7 @@ public final class Launcher {
     private static final String JOB = "job";
     private static final List<String> CLUSTER =
             List.of("kafka", "namenode", "datanode", "jobmanager", "taskmanager", LandfallSystem.DEPLOYER);
-    private static final Duration TO_RUN = Duration.ofMinutes(2);
+    private static final Duration TO_RUN = Duration.ofMinutes(5);
     private static final Duration TO_END = Duration.ofSeconds(5);
 
     private final LandfallSystem system;
@@ -248,13 +248,18 @@ public final class Launcher {
     private void awaitJob(boolean ran) throws IOException, InterruptedException, StartException {
         JobControl job = system.job(terminal::say);
         long begin = System.nanoTime();
+        MigrationWait migration = new MigrationWait(system, line -> report("migration", line));
         while (!job.runs()) {
+            if (migration.await()) {
+                begin = System.nanoTime();
+            }
             if (seconds(begin) > TO_RUN.toSeconds()) {
                 throw new StartException("the job does not run after " + TO_RUN.toSeconds() + " s; the deployer's log: "
                         + system.table().log(LandfallSystem.DEPLOYER));
             }
             Thread.sleep(100);
         }
+        migration.reportSummary();
         if (!ran) {
             String id = job.current().orElseThrow().id();
             report(
