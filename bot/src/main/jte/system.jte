@@ -14,7 +14,7 @@
 @param Person person
 @param Map<String, URI> tools
 @param List<Services.Service> services
-@param List<Mounts.Mount> mounts
+@param Optional<Mounts.Mount> inbox
 @param FileStates.Totals today
 @param List<LastSeen.Part> parts
 @param Map<String, Long> waiting
@@ -37,12 +37,11 @@
     <div><dt>${texts.get("today.rows")}</dt><dd>${texts.number(today.rows().stored())}</dd></div>
     <div class="${today.rows().quarantined() > 0 ? "partly" : ""}"><dt>${texts.get("today.rejected")}</dt><dd>${texts.number(today.rows().quarantined())}</dd></div>
   </dl>
-  @if(!mounts.isEmpty())
+  @if(inbox.isPresent())
     <h2>${texts.get("inbox")}</h2>
-  @endif
-  @for(Mounts.Mount mount : mounts)
+    !{Mounts.Mount mount = inbox.get();}
     <p class="${mount.state().name().equals("LIVE") ? "stored" : "failed"}"><span class="state">${texts.get("mount." + mount.state().name())}</span> <bdi>${mount.path()}</bdi></p>
-  @endfor
+  @endif
   @if(!waiting.isEmpty())
     <h2>${texts.get("waiting")}</h2>
     <table>

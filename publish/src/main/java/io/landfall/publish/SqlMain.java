@@ -1,5 +1,6 @@
 package io.landfall.publish;
 
+import io.landfall.contract.text.FileErrors;
 import io.landfall.publish.table.RowsText;
 import io.landfall.publish.table.TextTable;
 import java.io.BufferedReader;
@@ -96,6 +97,9 @@ public final class SqlMain {
             }
         } catch (SQLException e) {
             System.err.println(explained(e));
+            System.exit(1);
+        } catch (IOException e) {
+            System.err.println(FileErrors.describe(e));
             System.exit(1);
         }
     }

@@ -31,7 +31,7 @@ public final class MountNotifier implements EventReaction {
         if (!(event.data() instanceof EventData.MountChanged changed)) {
             return;
         }
-        Optional<Mounts.Mount> before = mounts.find(transaction, changed.path());
+        Optional<Mounts.Mount> before = mounts.current(transaction);
         if (before.isPresent() && before.get().changedAt().isAfter(event.time())) {
             return;
         }

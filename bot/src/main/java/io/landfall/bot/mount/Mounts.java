@@ -5,22 +5,17 @@ import io.landfall.contract.event.EventData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
-/** The newest known state of each watched mount. */
+/** The newest known state of the inbox. */
 public final class Mounts {
     /** A mount and its state. */
     public record Mount(String path, EventData.MountState state, String detail, Instant changedAt) {}
 
-    /** All mounts, by path. */
-    public List<Mount> all(Transaction transaction) {
-        return transaction.query("select path, state, detail, changed_at from mount order by path", Mounts::read);
-    }
-
-    Optional<Mount> find(Transaction transaction, String path) {
+    /** The inbox that the job reported last. Other rows are of folders that it watched before. */
+    public Optional<Mount> current(Transaction transaction) {
         return transaction.first(
-                "select path, state, detail, changed_at from mount where path = ?", Mounts::read, path);
+                "select path, state, detail, changed_at from mount order by changed_at desc limit 1", Mounts::read);
     }
 
     void keep(Transaction transaction, Mount mount) {

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** {@code /status}: the mount, services in trouble, the files on their way, today's totals, and when each part was last seen. */
 public final class BotStatusCommand implements BotCommand {
@@ -50,7 +51,7 @@ public final class BotStatusCommand implements BotCommand {
     public Content.Text answer(Transaction transaction, CommandCall asked) {
         Texts texts = asked.texts();
         HtmlText text = new HtmlText(texts);
-        writeMounts(text, mounts.all(transaction), texts);
+        writeInbox(text, mounts.current(transaction), texts);
         writeServices(text, services.troubled(transaction), texts);
         writeFiles(text, files.inFlight(transaction), texts);
         for (PausedDatasets.Paused dataset : paused.all(transaction)) {
@@ -62,9 +63,10 @@ public final class BotStatusCommand implements BotCommand {
         return Content.Text.of(text.markup());
     }
 
-    private void writeMounts(HtmlText text, List<Mounts.Mount> known, Texts texts) {
+    private void writeInbox(HtmlText text, Optional<Mounts.Mount> known, Texts texts) {
         text.bold(texts.get("inbox")).line();
-        for (Mounts.Mount mount : known) {
+        if (known.isPresent()) {
+            Mounts.Mount mount = known.get();
             text.text(MountText.standing(mount.state(), texts) + " ")
                     .say("status.for", age(mount.changedAt(), texts))
                     .text("  ")

@@ -40,11 +40,9 @@ final class MountStateTracker {
 
     /** Processes a finished scan. If only the detail changes, it is reported after three equal scans. */
     Optional<MountSeen> scanned(ScanReport report) {
-        if (report.mount() != reported) {
+        // The first scan after a restart is reported, too: the inbox may be another folder now.
+        if (report.mount() != reported || detail == null) {
             return notice(report.mount(), report.detail(), report.at());
-        }
-        if (detail == null) {
-            detail = report.detail(); // the first scan after a restart
         }
         steady = report.detail().equals(newDetail) ? steady + 1 : 1;
         newDetail = report.detail();

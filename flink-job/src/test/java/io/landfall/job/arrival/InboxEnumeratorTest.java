@@ -107,9 +107,10 @@ class InboxEnumeratorTest {
         later.runNext();
         later.runNext();
         restored.handleSplitRequest(0, null);
-        assertThat(later.assigned)
-                .as("neither the file nor the mount is reported twice")
-                .hasSize(1);
+        restored.handleSplitRequest(0, null);
+        assertThat(later.notices())
+                .as("the mount is reported once after a restart, but the file is not reported twice")
+                .hasExactlyElementsOfTypes(SettledFile.class, MountSeen.class);
         restored.close();
     }
 

@@ -51,8 +51,11 @@ class MountStateTrackerTest {
     }
 
     @Test
-    void reportsNothingAfterARestartIfNothingChanged() {
+    void reportsOnceAfterARestartBecauseTheInboxMayBeAnotherFolder() {
         MountStateTracker restarted = new MountStateTracker(Duration.ofMillis(500), Optional.of(MountState.LIVE));
+
+        assertThat(restarted.scanned(report(MountState.LIVE, "answers; can't list x")))
+                .isPresent();
         assertThat(restarted.scanned(report(MountState.LIVE, "answers; can't list x")))
                 .isEmpty();
         assertThat(restarted.scanned(report(MountState.DEAD, "gone"))).isPresent();

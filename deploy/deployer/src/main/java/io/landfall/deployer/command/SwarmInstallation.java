@@ -122,6 +122,11 @@ public final class SwarmInstallation implements Installation {
     }
 
     @Override
+    public List<String> folderProblems() {
+        return List.of();
+    }
+
+    @Override
     public List<ReportFile> reports() {
         return List.of();
     }

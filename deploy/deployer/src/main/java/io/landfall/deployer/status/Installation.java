@@ -35,6 +35,9 @@ public interface Installation {
     /** The inbox, if it can be read here. */
     Optional<Path> inbox();
 
+    /** What is wrong with the folders that can be checked here, one line each. */
+    List<String> folderProblems();
+
     /** Documents in the outbox, if it can be read here. */
     List<ReportFile> reports() throws IOException;
 

@@ -1,11 +1,15 @@
 package io.landfall.deployer.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.landfall.contract.event.EventData.MountChanged;
+import io.landfall.contract.event.EventData.MountState;
 import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.event.EventType;
+import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.text.FileErrors;
 import io.landfall.deployer.Connections;
 import io.landfall.deployer.flink.FlinkRest;
 import io.landfall.deployer.health.ServiceStates;
@@ -17,6 +21,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +31,10 @@ public final class StatusReader {
     private final Installation installation;
     private final List<String> problems = new ArrayList<>();
 
+    // Each is false after a failure, so that a server that hangs costs one timeout only.
+    private boolean kafka;
+    private boolean hdfs;
+
     /** A reader of one system. */
     public StatusReader(Installation installation) {
         this.installation = installation;
@@ -34,23 +43,62 @@ public final class StatusReader {
     /** How the system is now. */
     public SystemStatus read() throws IOException, InterruptedException {
         problems.clear();
-        boolean kafka = installation.isRunning("kafka");
-        boolean hdfs = installation.isRunning("namenode") && installation.isRunning("datanode");
+        kafka = installation.isRunning("kafka");
+        hdfs = installation.isRunning("namenode") && installation.isRunning("datanode");
         Map<String, KnownState> services = kafka ? services() : Map.of();
         List<ProcessStatus> processes = installation.processes(services);
         JobStatus job = installation.isRunning("jobmanager")
                 ? job(Optional.ofNullable(services.get("job")))
                 : JobStatus.absent(Optional.empty());
-        List<FileStatus> files = hdfs ? files(kafka) : List.of();
+        List<FileStatus> files = hdfs ? files() : List.of();
         List<PausedDataset> paused = hdfs ? paused() : List.of();
         List<ProposedDataset> proposed = hdfs ? proposed() : List.of();
+        problems.addAll(installation.folderProblems());
+        if (kafka && job.state().equals("RUNNING")) {
+            inboxProblem().ifPresent(problems::add);
+        }
+        List<ReportFile> reports = reports();
         boolean healthy = processes.stream()
                         .allMatch(process -> process.state() == ProcessStatus.State.RUNNING
                                 && process.problem().isEmpty())
                 && job.state().equals("RUNNING")
                 && job.problem().isEmpty()
                 && problems.isEmpty();
-        return new SystemStatus(healthy, processes, job, files, installation.reports(), paused, proposed, problems);
+        return new SystemStatus(healthy, processes, job, files, reports, paused, proposed, problems);
+    }
+
+    private void kafkaFailed(IOException e) {
+        kafka = false;
+        problems.add("Kafka can't be read: " + e.getMessage());
+    }
+
+    private void hdfsFailed(IOException e) {
+        hdfs = false;
+        problems.add("HDFS can't be read: " + e.getMessage());
+    }
+
+    /** What the job reported last. It also notices a missing sentinel, and sees the inbox of a swarm. */
+    private Optional<String> inboxProblem() {
+        List<StageEvent> changes = new ArrayList<>();
+        try (EventReader events = new EventReader(installation.connections().kafka(), List.of(EventType.MOUNT))) {
+            events.rest(changes::add);
+        } catch (IOException e) {
+            kafkaFailed(e);
+        }
+        return changes.stream()
+                .max(Comparator.comparing(StageEvent::time))
+                .flatMap(event -> event.data() instanceof MountChanged mount && mount.state() != MountState.LIVE
+                        ? Optional.of("the job can't use the inbox: " + mount.detail())
+                        : Optional.empty());
+    }
+
+    private List<ReportFile> reports() {
+        try {
+            return installation.reports();
+        } catch (IOException e) {
+            problems.add("the outbox can't be read: " + FileErrors.describe(e));
+            return List.of();
+        }
     }
 
     /** What the deployer and the services themselves have published of their state. */
@@ -58,7 +106,7 @@ public final class StatusReader {
         try (ServiceStates known = new ServiceStates(installation.connections().kafka())) {
             return known.read();
         } catch (IOException e) {
-            problems.add("Kafka can't be read: " + e.getMessage());
+            kafkaFailed(e);
             return Map.of();
         }
     }
@@ -73,6 +121,9 @@ public final class StatusReader {
                         + installation.logCommand("deployer") + " shows what it waits for"));
             }
             FlinkRest.Job job = found.get();
+            if (job.isMigration()) {
+                problems.add("the data of Landfall 0.1 are being migrated; new files wait until that is done");
+            }
             return new JobStatus(
                     job.state(),
                     Optional.of(job.id()),
@@ -88,20 +139,20 @@ public final class StatusReader {
         }
     }
 
-    private List<FileStatus> files(boolean kafka) throws InterruptedException {
+    private List<FileStatus> files() throws InterruptedException {
         InboxFiles inbox = new InboxFiles(this::isInInbox);
         if (kafka) {
             try (EventReader events =
                     new EventReader(installation.connections().kafka(), List.of(EventType.FILE_ARRIVED))) {
                 events.rest(inbox::see);
             } catch (IOException e) {
-                problems.add("Kafka can't be read: " + e.getMessage());
+                kafkaFailed(e);
             }
         }
         try {
             return inbox.with(new LedgerReader(installation.connections().webHdfs()).files());
         } catch (IOException e) {
-            problems.add("HDFS can't be read: " + e.getMessage());
+            hdfsFailed(e);
             return List.of();
         }
     }
@@ -124,7 +175,7 @@ public final class StatusReader {
         try {
             return ProposedDataset.all(installation.connections().webHdfs());
         } catch (IOException e) {
-            problems.add("HDFS can't be read: " + e.getMessage());
+            hdfsFailed(e);
             return List.of();
         }
     }
@@ -143,7 +194,7 @@ public final class StatusReader {
                 }
             }
         } catch (IOException e) {
-            problems.add("HDFS can't be read: " + e.getMessage());
+            hdfsFailed(e);
         }
         return paused;
     }

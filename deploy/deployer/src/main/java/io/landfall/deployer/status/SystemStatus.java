@@ -12,7 +12,7 @@ import java.util.List;
  * @param reports documents in the outbox
  * @param paused datasets whose files wait on HDFS
  * @param proposed datasets for which a contract is proposed
- * @param problems what could not be found out, and why
+ * @param problems folders that can't be used, and what could not be found out
  */
 public record SystemStatus(
         boolean healthy,

@@ -1,11 +1,15 @@
 package io.landfall.deployer.terminal;
 
+import io.landfall.contract.text.FileErrors;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -119,9 +123,16 @@ public final class Terminal {
             String.valueOf(refusal.getMessage()).lines().forEach(line -> complain(bad(line)));
             return refusal.exitCode();
         }
-        if (failure instanceof ConnectException || failure.getCause() instanceof ConnectException) {
+        if (failure instanceof HttpTimeoutException
+                || failure instanceof ConnectException
+                || failure.getCause() instanceof ConnectException) {
             complain(bad(
                     "Landfall does not answer. ./landfall status shows what runs, and ./landfall up starts the rest"));
+            return Refusal.BROKEN;
+        }
+        Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
+        if (cause instanceof IOException infrastructure) {
+            complain(bad(plain(FileErrors.describe(infrastructure))));
             return Refusal.BROKEN;
         }
         StringWriter trace = new StringWriter();

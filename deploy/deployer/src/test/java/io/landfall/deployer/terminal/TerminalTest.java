@@ -4,12 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TerminalTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    @Test
+    void reportsAFailedFolderInOneLine() {
+        assertThat(terminal(false).report(new UncheckedIOException(new AccessDeniedException("/mnt/backups"))))
+                .isOne();
+        assertThat(out.toString(StandardCharsets.UTF_8).lines())
+                .containsExactly("/mnt/backups: Permission denied; check the path, its permissions and its mount");
+    }
 
     @Test
     void usesNoColoursUnlessItMay() {

@@ -12,6 +12,7 @@ import io.landfall.local.process.ProcessSpec;
 import io.landfall.local.process.ProcessTable;
 import io.landfall.local.process.RunningProcess;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The local run, for the commands. */
 public record LocalInstallation(LandfallSystem system) implements Installation {
@@ -104,8 +106,19 @@ public record LocalInstallation(LandfallSystem system) implements Installation {
     }
 
     @Override
+    public List<String> folderProblems() {
+        LocalSettings settings = system.settings();
+        boolean beforeFirstStart = Files.notExists(settings.var("hdfs"));
+        return Stream.of(Setting.VAR, Setting.INBOX, Setting.OUTBOX, Setting.DATASETS, Setting.REPORTS)
+                .filter(setting -> !(beforeFirstStart && settings.isOwn(settings.path(setting))))
+                .flatMap(setting -> FolderCheck.problem(settings, setting).stream())
+                .toList();
+    }
+
+    @Override
     public List<ReportFile> reports() throws IOException {
-        return OutboxFiles.reports(system.settings().path(Setting.OUTBOX));
+        Path outbox = system.settings().path(Setting.OUTBOX);
+        return Files.isDirectory(outbox) ? OutboxFiles.reports(outbox.toRealPath()) : List.of();
     }
 
     @Override

@@ -36,9 +36,8 @@ final class Preflight {
             Path folder = settings.path(setting);
             if (settings.isOwn(folder)) {
                 Files.createDirectories(folder);
-            } else if (!Files.isDirectory(folder)) {
-                problems.add(setting.variable() + "=" + folder + ": no such folder; make it, or mount it first");
             }
+            FolderCheck.problem(settings, setting).ifPresent(problems::add);
         }
         refuse(problems);
         Path inbox = settings.path(Setting.INBOX);
