@@ -32,6 +32,10 @@ class RecordingSummaryTest {
 
     private static TestWarehouse warehouse;
     private static Path outbox;
+
+/** With a contract that chooses two channels and not six, since charts take most of the time. */
+private static ReportJob briefJob;
+
     private static List<String> document;
     private static List<String> sheet;
     private static String rows;
@@ -48,7 +52,10 @@ class RecordingSummaryTest {
                             .findFirst()
                             .orElseThrow() + "')";
         }
-        Ready report = report(sample.file());
+        String contract = "vehicle-recording.odcs.yaml";
+    Files.writeString(folder.resolve(contract), Files.readString(TestWarehouse.DATASETS.resolve(contract)).replace(String.join(",", PLOTS), "speed_kmh,engine_rpm"));
+    briefJob = warehouse.job(SPARK, folder, outbox);
+    Ready report = (Ready) warehouse.job(SPARK, TestWarehouse.DATASETS, outbox).run(new ReportScope.FileReport(sample.file()));
         document = DocumentTexts.docx(document(report, "docx"));
         sheet = DocumentTexts.xlsx(document(report, "xlsx"), "Extremes of each phase");
     }
@@ -108,7 +115,7 @@ class RecordingSummaryTest {
     @Test
     void showsWhatCameWithTheFile() throws Exception {
         FileRef file = TestWarehouse.file("vehicle-recording", "with-plan.csv", 1);
-        String part = warehouse.part(file, 0, "SELECT * EXCLUDE (_file_id, _generation, _row) FROM " + rows);
+        String part = warehouse.part(file, 0, "SELECT * EXCLUDE (_file_id, _generation, _row) FROM " + rows + " LIMIT 10");
         KeptCompanion plan = new KeptCompanion("plan", "with-plan.yaml", "raw/plan", 1, Instant.EPOCH, "ab".repeat(32));
         Map<String, String> values = Map.of(
                 "plan.gears.10", "0.7", "plan.gears.9", "1.4", "plan.driver", FORMULA, "plan.aim", "Brakes {{x.y}}");
@@ -127,7 +134,7 @@ class RecordingSummaryTest {
         ReportScope.PeriodReport all = TestWarehouse.period(
                 "vehicle-recording", Optional.empty(), Optional.of(LocalDate.of(2025, 4, 18)), "c-1");
         Ready first =
-                (Ready) warehouse.job(SPARK, TestWarehouse.DATASETS, outbox).run(all);
+                (Ready) briefJob.run(all);
 
         assertThat(first.report().title()).isEqualTo("Recordings: Vehicle recording, 2025-04-17 to 2025-04-18");
         assertThat(DocumentTexts.docx(document(first, "docx")))
@@ -142,9 +149,7 @@ class RecordingSummaryTest {
                 new RowCounts(1, 1, 0, 0),
                 Map.of(),
                 warehouse.part(corrected, 0, laterRows("speed_kmh + 11")));
-        Ready second = (Ready) warehouse
-                .job(SPARK, TestWarehouse.DATASETS, outbox)
-                .run(TestWarehouse.period(
+        Ready second = (Ready) briefJob.run(TestWarehouse.period(
                         all.dataset(), all.extent().from(), all.extent().to(), "c-2"));
         assertThat(DiffReports.differences(document(first, "docx"), document(second, "xlsx")))
                 .contains("file later.csv has changed: " + later.key() + " → " + corrected.key())
@@ -208,7 +213,7 @@ class RecordingSummaryTest {
     }
 
     private static Ready report(FileRef file) throws Exception {
-        return (Ready) warehouse.job(SPARK, TestWarehouse.DATASETS, outbox).run(new ReportScope.FileReport(file));
+        return (Ready) briefJob.run(new ReportScope.FileReport(file));
     }
 
     private static Path document(Ready report, String kind) {

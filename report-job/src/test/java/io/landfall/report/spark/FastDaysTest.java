@@ -34,7 +34,8 @@ class FastDaysTest {
                                 .limit(10_000))
                 .toList();
         SparkSession spark = SPARK.session().newSession();
-        FastDays.in(spark);
+        spark.conf().set("spark.sql.codegen.factoryMode", "FALLBACK"); // generated code, as in the service
+FastDays.in(spark);
         spark.createDataset(times, Encoders.LOCALDATETIME())
                 .repartition(2) // otherwise the optimizer computes all of it
                 .createOrReplaceTempView("times");

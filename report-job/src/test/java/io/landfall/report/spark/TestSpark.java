@@ -2,7 +2,16 @@ package io.landfall.report.spark;
 
 /** The Spark that all tests share. It starts when it is first used, and ends with the process. */
 public final class TestSpark {
-    public static final SharedSparkSession SPARK = new SharedSparkSession("local[2]", 0);
+    public static final SharedSparkSession SPARK = configure();
 
     private TestSpark() {}
+
+private static SharedSparkSession configure() {
+        // For so few rows, compiling expressions and compressing take longer than they save.
+        System.setProperty("spark.sql.codegen.factoryMode", "NO_CODEGEN");
+        System.setProperty("spark.broadcast.compress", "false");
+        System.setProperty("spark.shuffle.compress", "false");
+        System.setProperty("spark.sql.leafNodeDefaultParallelism", "1");
+        return new SharedSparkSession("local[2]", 0);
+    }
 }
