@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,6 +84,33 @@ class MonthlyRowsTest extends PublishedRowsFixture {
 
         assertThat(written("2026-04.csv")).doesNotExist();
         assertThat(written("2026-05.csv")).content().endsWith("n,day\n1,2026-05-02\n");
+    }
+
+    @Test
+    void rowsOfOlderFilesThatLackTheKeyAllCount() throws Exception {
+        publish(1, "{files: [csv], month: day, sameKey: last}");
+        seal(file("x.csv", 1), rows(file("x.csv", 1), "DATE '2026-05-03' AS day"));
+        seal(file("y.csv", 1), rows(file("y.csv", 1), "DATE '2026-05-04' AS day"));
+        writeFiles();
+        assertThat(written("2026-05.csv")).content().endsWith("day\n2026-05-03\n2026-05-04\n");
+
+        send("a.csv", 1, "2026-05-01");
+        send("b.csv", 1, "2026-05-02");
+        assertThat(written("2026-05.csv")).content().endsWith("n,day\n1,2026-05-02\n,2026-05-03\n,2026-05-04\n");
+    }
+
+    @Test
+    void aKeyWithTheDateIsComparedWithinItsMonth() throws Exception {
+        publish(
+                1,
+                "{files: [csv], month: day, sameKey: first}",
+                "{name: n, logicalType: integer}, {name: day, logicalType: date, required: true, primaryKey: true}");
+        send("b.csv", 1, "2026-05-01");
+        send("c.csv", 2, "2026-06-01");
+        Files.delete(hdfs.resolve(Layout.curated(UnitRef.of(file("c.csv", 1)), DAY, 0))); // June is not read again
+        send("a.csv", 3, "2026-05-01");
+
+        assertThat(written("2026-05.csv")).content().endsWith("n,day\n3,2026-05-01\n");
     }
 
     private void send(String name, int key, String day) throws Exception {

@@ -33,8 +33,8 @@ class RecordingSummaryTest {
     private static TestWarehouse warehouse;
     private static Path outbox;
 
-/** With a contract that chooses two channels and not six, since charts take most of the time. */
-private static ReportJob briefJob;
+    /** With a contract that chooses two channels and not six, since charts take most of the time. */
+    private static ReportJob briefJob;
 
     private static List<String> document;
     private static List<String> sheet;
@@ -53,9 +53,13 @@ private static ReportJob briefJob;
                             .orElseThrow() + "')";
         }
         String contract = "vehicle-recording.odcs.yaml";
-    Files.writeString(folder.resolve(contract), Files.readString(TestWarehouse.DATASETS.resolve(contract)).replace(String.join(",", PLOTS), "speed_kmh,engine_rpm"));
-    briefJob = warehouse.job(SPARK, folder, outbox);
-    Ready report = (Ready) warehouse.job(SPARK, TestWarehouse.DATASETS, outbox).run(new ReportScope.FileReport(sample.file()));
+        Files.writeString(
+                folder.resolve(contract),
+                Files.readString(TestWarehouse.DATASETS.resolve(contract))
+                        .replace(String.join(",", PLOTS), "speed_kmh,engine_rpm"));
+        briefJob = warehouse.job(SPARK, folder, outbox);
+        Ready report = (Ready)
+                warehouse.job(SPARK, TestWarehouse.DATASETS, outbox).run(new ReportScope.FileReport(sample.file()));
         document = DocumentTexts.docx(document(report, "docx"));
         sheet = DocumentTexts.xlsx(document(report, "xlsx"), "Extremes of each phase");
     }
@@ -115,7 +119,8 @@ private static ReportJob briefJob;
     @Test
     void showsWhatCameWithTheFile() throws Exception {
         FileRef file = TestWarehouse.file("vehicle-recording", "with-plan.csv", 1);
-        String part = warehouse.part(file, 0, "SELECT * EXCLUDE (_file_id, _generation, _row) FROM " + rows + " LIMIT 10");
+        String part =
+                warehouse.part(file, 0, "SELECT * EXCLUDE (_file_id, _generation, _row) FROM " + rows + " LIMIT 10");
         KeptCompanion plan = new KeptCompanion("plan", "with-plan.yaml", "raw/plan", 1, Instant.EPOCH, "ab".repeat(32));
         Map<String, String> values = Map.of(
                 "plan.gears.10", "0.7", "plan.gears.9", "1.4", "plan.driver", FORMULA, "plan.aim", "Brakes {{x.y}}");
@@ -133,8 +138,7 @@ private static ReportJob briefJob;
                 later, new RowCounts(1, 1, 0, 0), Map.of(), warehouse.part(later, 0, laterRows("speed_kmh + 10")));
         ReportScope.PeriodReport all = TestWarehouse.period(
                 "vehicle-recording", Optional.empty(), Optional.of(LocalDate.of(2025, 4, 18)), "c-1");
-        Ready first =
-                (Ready) briefJob.run(all);
+        Ready first = (Ready) briefJob.run(all);
 
         assertThat(first.report().title()).isEqualTo("Recordings: Vehicle recording, 2025-04-17 to 2025-04-18");
         assertThat(DocumentTexts.docx(document(first, "docx")))
@@ -150,7 +154,7 @@ private static ReportJob briefJob;
                 Map.of(),
                 warehouse.part(corrected, 0, laterRows("speed_kmh + 11")));
         Ready second = (Ready) briefJob.run(TestWarehouse.period(
-                        all.dataset(), all.extent().from(), all.extent().to(), "c-2"));
+                all.dataset(), all.extent().from(), all.extent().to(), "c-2"));
         assertThat(DiffReports.differences(document(first, "docx"), document(second, "xlsx")))
                 .contains("file later.csv has changed: " + later.key() + " → " + corrected.key())
                 .anyMatch(line -> line.matches("Extremes!E\\d+: 123.09 → 124.09"));

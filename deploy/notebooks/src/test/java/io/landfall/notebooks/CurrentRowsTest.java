@@ -72,10 +72,10 @@ class CurrentRowsTest {
         RandomHistory history = new RandomHistory(folder.resolve("hdfs"), Long.getLong("seed", 1));
         writeForm();
         // For so few rows, compiling and adapting plans take longer than they save.
-    System.setProperty("spark.sql.codegen.factoryMode", "NO_CODEGEN");
-    System.setProperty("spark.sql.codegen.wholeStage", "false");
-    System.setProperty("spark.sql.adaptive.enabled", "false");
-    int port = freePort();
+        System.setProperty("spark.sql.codegen.factoryMode", "NO_CODEGEN");
+        System.setProperty("spark.sql.codegen.wholeStage", "false");
+        System.setProperty("spark.sql.adaptive.enabled", "false");
+        int port = freePort();
         try (SharedSparkSession spark = NotebooksMain.start(Integer.toString(port));
                 PostgresServer postgres = PostgresServer.start(folder.resolve("postgres"), freePort());
                 TestingPublisher publisher =

@@ -35,7 +35,7 @@ class FastDaysTest {
                 .toList();
         SparkSession spark = SPARK.session().newSession();
         spark.conf().set("spark.sql.codegen.factoryMode", "FALLBACK"); // generated code, as in the service
-FastDays.in(spark);
+        FastDays.in(spark);
         spark.createDataset(times, Encoders.LOCALDATETIME())
                 .repartition(2) // otherwise the optimizer computes all of it
                 .createOrReplaceTempView("times");

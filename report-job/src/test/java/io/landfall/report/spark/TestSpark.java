@@ -6,7 +6,7 @@ public final class TestSpark {
 
     private TestSpark() {}
 
-private static SharedSparkSession configure() {
+    private static SharedSparkSession configure() {
         // For so few rows, compiling expressions and compressing take longer than they save.
         System.setProperty("spark.sql.codegen.factoryMode", "NO_CODEGEN");
         System.setProperty("spark.broadcast.compress", "false");
