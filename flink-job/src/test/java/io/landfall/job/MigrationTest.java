@@ -3,6 +3,8 @@ package io.landfall.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.contract.event.EventData.CommandResult;
+import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.json.Json;
@@ -28,6 +30,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
@@ -202,11 +205,30 @@ class MigrationTest {
                             .toList()
                             .containsAll(inInbox));
             RunningJob.await("an empty queue", this::isQueueEmpty);
+            verifySales("verify-migrated-" + newFile);
         } finally {
             job.cancel().join();
             RunningJob.await(
                     "the end of the job", () -> job.getJobStatus().join().isGloballyTerminalState());
         }
+    }
+
+    private void verifySales(String id) throws Exception {
+        CommandFiles.send(
+                folder.resolve("commands"),
+                id,
+                "verify",
+                Map.of("dataset", "sales", "from", "2026-03-01", "to", "2026-03-31"));
+        RunningJob.await("the result of verify", () -> result(id).isPresent());
+        CommandResult result = result(id).orElseThrow();
+        assertThat(result.outcome()).as(result.message()).isEqualTo(Outcome.DONE);
+    }
+
+    private static Optional<CommandResult> result(String id) {
+        return CollectedEvents.all().stream()
+                .filter(event -> event.id().equals(id + "-result"))
+                .map(event -> (CommandResult) event.data())
+                .findFirst();
     }
 
     private boolean isQueueEmpty() throws IOException {

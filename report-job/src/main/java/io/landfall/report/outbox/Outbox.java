@@ -201,7 +201,7 @@ public final class Outbox {
     /** Reads a record. A damaged or foreign file counts as missing, so that the report is created again. */
     private static Optional<ReportRecord> read(Path path) throws IOException {
         try {
-            return Optional.of(Json.read(Files.readAllBytes(path), ReportRecord.class));
+            return Optional.of(ReportRecord.read(Files.readAllBytes(path)));
         } catch (UncheckedIOException e) {
             if (e.getCause() instanceof JsonProcessingException) {
                 return Optional.empty();

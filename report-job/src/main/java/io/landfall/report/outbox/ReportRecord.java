@@ -1,6 +1,8 @@
 package io.landfall.report.outbox;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.event.EventData.ReportReady;
+import io.landfall.contract.json.Json;
 import io.landfall.report.query.Provenance;
 import java.time.Instant;
 import java.util.Map;
@@ -17,6 +19,19 @@ import java.util.stream.Collectors;
  * @param took milliseconds that each step took
  */
 public record ReportRecord(ReportReady report, Instant madeAt, Optional<Provenance> madeFrom, Map<String, Long> took) {
+    /**
+     * Reads a record of any release. Those of 0.1 lack some members; their documents must not be made again.
+     *
+     * @throws java.io.UncheckedIOException if it is no record
+     */
+    static ReportRecord read(byte[] json) {
+        ObjectNode record = Json.read(json, ObjectNode.class);
+        if (record.get("report") instanceof ObjectNode report && !report.has("revision")) {
+            report.put("revision", 1).put("fileName", report.path("title").asText());
+            record.putObject("took");
+        }
+        return Json.read(Json.bytes(record), ReportRecord.class);
+    }
 
     /**
      * Whether the rows of one of its files have changed.

@@ -50,6 +50,24 @@ class OutboxTest {
         }
     }
 
+    @Test
+    void findsAReportOfTheFirstRelease() throws IOException {
+        Outbox outbox = new Outbox(folder);
+        Document document = outbox.write("patients", "old", "docx", target -> target.write('x'));
+        Files.writeString(folder.resolve("patients/old_" + FILE.key() + ".json"), """
+                {"madeAt": "2026-03-01T12:00:00Z", "report": {
+                  "reportId": "old", "dataset": "patients", "form": "form", "title": "March",
+                  "from": "2026-03-01", "to": "2026-03-31",
+                  "documents": [{"kind": "docx", "path": "patients/old.docx", "bytes": 1, "sha256": "%s"}]}}
+                """.formatted(document.sha256()));
+
+        ReportReady found =
+                outbox.find("patients", FILE.key(), "old").orElseThrow().report();
+
+        assertThat(found.documents()).containsExactly(document);
+        assertThat(found.fileName()).isEqualTo("March");
+    }
+
     private static void report(Outbox outbox, String name, Optional<FileRef> file, Instant made) throws IOException {
         Document document =
                 outbox.write("patients", name, "docx", target -> target.write("text".getBytes(StandardCharsets.UTF_8)));
