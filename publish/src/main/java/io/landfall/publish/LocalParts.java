@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Parts that are copied from HDFS for a moment, and a DuckDB that reads them. It takes no place before it is used. */
 final class LocalParts implements AutoCloseable {
     private static final String FOLDER_PREFIX = "landfall-publish-";
+    private static final int MEMORY_MB = 256;
 
     private final WebHdfs hdfs;
     private final Map<String, Path> copies = new HashMap<>();
@@ -51,12 +52,23 @@ final class LocalParts implements AutoCloseable {
             duckdb = DriverManager.getConnection("jdbc:duckdb:");
             try (Statement statement = duckdb.createStatement()) {
                 statement.execute("SET threads = 1");
-                statement.execute("SET memory_limit = '256MB'");
+                statement.execute(memoryLimit(0));
                 statement.execute("SET temp_directory = '" + folder().resolve("spill") + "'");
                 statement.execute("SET TimeZone = 'UTC'");
+                // With an expression for each of thousands of columns, this optimizer takes minutes.
+                statement.execute("SET disabled_optimizers = 'common_subexpressions'");
             }
         }
         return duckdb;
+    }
+
+    /** Lets DuckDB reserve more than its usual memory, until the next call. */
+    void allowExtraMemory(int megabytes) throws IOException, SQLException {
+        new Queries(duckdb()).update(memoryLimit(megabytes));
+    }
+
+    private static String memoryLimit(int extraMegabytes) {
+        return "SET memory_limit = '" + (MEMORY_MB + extraMegabytes) + "MB'";
     }
 
     /** A file of this name beside the copies. */

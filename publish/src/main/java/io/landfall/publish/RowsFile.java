@@ -31,6 +31,12 @@ final class RowsFile {
 
     private static final String RUSSIAN = "ru";
 
+    /** So many cells fit the memory at once: in a row group of Parquet, or as a whole file. */
+    private static final int MAX_CELLS_IN_MEMORY = 2_000_000;
+
+    /** DuckDB's default. */
+    private static final int MAX_GROUP_ROWS = 122_880;
+
     private final String language;
     private final LocalParts parts;
     private final String good;
@@ -117,6 +123,11 @@ final class RowsFile {
 
     /** The rows of a table that belong to the files, each with the name of its file. */
     private static String named(List<Source> files, String rows) {
+        if (files.size() == 1) { // unlike a join, a filter keeps the order of the rows
+            return "(SELECT *, '" + files.get(0).name().replace("'", "''") + "' AS _name FROM " + rows
+                    + " WHERE _file_id || '-g' || _generation = '"
+                    + files.get(0).key() + "')";
+        }
         String names = files.stream()
                 .map(file -> "('" + file.key() + "', '" + file.name().replace("'", "''") + "')")
                 .collect(Collectors.joining(", "));
@@ -163,10 +174,17 @@ final class RowsFile {
     /** Writes a file on this machine; {@code exactCsv} leaves texts that look like formulas as they are. */
     Path write(Kind kind, boolean exactCsv) throws IOException, SQLException {
         Path file = parts.file("rows" + kind.suffix());
+        // DuckDB reserves up to half a megabyte for each column, of which few rows use little.
+        parts.allowExtraMemory(count() * columns.size() <= MAX_CELLS_IN_MEMORY ? columns.size() / 2 : 0);
         switch (kind) {
             case XLSX -> workbook(file);
             case CSV -> csv(file, exactCsv);
-            case PARQUET -> copy(names(), file, "FORMAT parquet, COMPRESSION zstd");
+            case PARQUET ->
+                copy(
+                        names(),
+                        file,
+                        "FORMAT parquet, COMPRESSION zstd, ROW_GROUP_SIZE "
+                                + Math.min(MAX_GROUP_ROWS, MAX_CELLS_IN_MEMORY / columns.size()));
         }
         return file;
     }
@@ -174,8 +192,8 @@ final class RowsFile {
     private void workbook(Path file) throws IOException, SQLException {
         boolean isRussian = language.equals(RUSSIAN);
         try (RowsWorkbook workbook = new RowsWorkbook(Files.newOutputStream(file))) {
-            try (PreparedStatement select = parts.duckdb()
-                            .prepareStatement(select(LocalParts.forJava(columns.keySet(), columns), good, order));
+            try (PreparedStatement select =
+                            parts.duckdb().prepareStatement(selectGood(LocalParts.forJava(columns.keySet(), columns)));
                     ResultSet rows = select.executeQuery()) {
                 workbook.sheet(isRussian ? "Строки" : "Rows", List.of(), rows);
             }
@@ -228,7 +246,7 @@ final class RowsFile {
 
     private void copy(String cells, Path file, String options) throws IOException, SQLException {
         try (Statement statement = parts.duckdb().createStatement()) {
-            statement.execute("COPY (" + select(cells, good, order) + ") TO '" + file + "' (" + options + ")");
+            statement.execute("COPY (" + selectGood(cells) + ") TO '" + file + "' (" + options + ")");
         }
     }
 
@@ -241,6 +259,15 @@ final class RowsFile {
         int end = stored.indexOf('\n');
         return StoredReason.read(stored.substring(end + 1), stored.substring(0, end))
                 .in(language);
+    }
+
+    /** Sorts only if needed, because sorting many wide rows exceeds the memory. */
+    private String selectGood(String cells) throws IOException, SQLException {
+        boolean isSorted = !isOfMany
+                && new Queries(parts.duckdb())
+                        .numbers("SELECT 1 FROM " + good + " QUALIFY _row < lag(_row) OVER () LIMIT 1")
+                        .isEmpty();
+        return isSorted ? "SELECT " + cells + " FROM " + good : select(cells, good, order);
     }
 
     private static String select(String cells, String from, String order) {

@@ -236,6 +236,20 @@ class NamesAndValuesTest extends PublishedRowsFixture {
     }
 
     @Test
+    void sortsRowsThatSqlStoredInAnotherOrder(@TempDir Path outbox) throws Exception {
+        publish(1, "{files: [csv]}");
+        FileRef file = file("a.csv", 1);
+        seal(
+                file,
+                part(
+                        Part.Kind.CURATED,
+                        Layout.curated(UnitRef.of(file), DAY, 0),
+                        "SELECT n, n AS _row, " + of(file) + " FROM unnest([1, 3, 2]) AS input (n)"));
+        new PublishLedger(files.client()).round(new FolderTarget(outbox, "en"));
+        assertThat(outbox.resolve("wells-north/rows/a.csv")).content().endsWith("n\n1\n2\n3\n");
+    }
+
+    @Test
     void writesAsTextWhatNoCellOfAWorkbookCanHold(@TempDir Path outbox) throws Exception {
         publish(1, "{files: [xlsx, csv, parquet]}");
         write(outbox, "a.csv", """
