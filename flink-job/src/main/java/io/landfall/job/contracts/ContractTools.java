@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.dataset.ReportBinding;
+import io.landfall.contract.dataset.TableWidth;
 import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.form.InvalidFormException;
@@ -160,6 +161,8 @@ public final class ContractTools {
         }
         String names = contracts.stream().map(DatasetContract::dataset).collect(Collectors.joining(", "));
         context.out().println("No mistakes: " + names);
+        contracts.forEach(
+                contract -> TableWidth.warning(contract).ifPresent(warning -> complain("Warning: " + warning)));
     }
 
     /** What the form of its report misses in a contract. */

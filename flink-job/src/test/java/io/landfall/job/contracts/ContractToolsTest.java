@@ -104,6 +104,23 @@ class ContractToolsTest {
     }
 
     @Test
+    void warnsOfADatasetThatIsTooWideForPostgresql() throws IOException {
+        StringBuilder contract = new StringBuilder(
+                "apiVersion: v3.1.0\nkind: DataContract\nid: wide\nversion: 1.0.0\nstatus: active\nschema:\n- name: rows\n  properties:\n");
+        for (int i = 0; i < 901; i++) {
+            contract.append("  - {name: c").append(i).append(", logicalType: string}\n");
+        }
+        Path file = Files.writeString(folder.resolve("wide.odcs.yaml"), contract);
+        assertThat(run("check", "wide.odcs.yaml")).isZero();
+        assertThat(err()).startsWith("Warning: wide is too wide for PostgreSQL: it has 901 columns");
+
+        Files.writeString(
+                file, contract + "customProperties: [{property: landfall.publish, value: {database: false}}]");
+        assertThat(run("check", "wide.odcs.yaml")).isZero();
+        assertThat(err()).isEmpty();
+    }
+
+    @Test
     void checksWhatTheFormOfTheReportNeeds() throws IOException {
         String contract = Files.readString(ROOT.resolve("datasets/climate-daily.odcs.yaml"));
         Path file = folder.resolve("climate-daily.odcs.yaml");
