@@ -9,13 +9,13 @@ import java.sql.Statement;
  * have set up, and the list of files is filled again when the files are migrated.
  */
 final class LegacyTables {
-    /** Only 0.1 had the table {@code stranger}. An empty history lets Flyway begin beside tables of other programs. */
+    /** Only 0.1 had the table {@code heard}. An empty history lets Flyway begin beside tables of other programs. */
     private static final String ARCHIVE = """
             do $$
             declare
                 old_table text;
             begin
-                if to_regclass('stranger') is null or to_regclass('flyway_schema_history') is null
+                if to_regclass('heard') is null or to_regclass('flyway_schema_history') is null
                         or to_regclass('refused_user') is not null then
                     return;
                 end if;

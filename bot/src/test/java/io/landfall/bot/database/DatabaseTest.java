@@ -72,7 +72,7 @@ class DatabaseTest {
                     create schema public;
                     alter table history.flyway_schema_history set schema public;
                     update flyway_schema_history set script = 'V1__first_tables.sql', checksum = 1 where version = '1';
-                    create table stranger as select 7 as user_id;
+                    create table heard as select 'job' as source;
                     create table mount as select 'inbox' as path;
                     create table notes as select 3 as n"""));
         }
