@@ -527,14 +527,33 @@ class BotInTheChatTest {
                 .hasSize(3);
     }
 
+    @Test
+    void reportsEachChangeOfWhatIsNotPublished() throws Exception {
+        bot.take(
+                service("p1", "publish", ServiceState.FAILING, 0, "wells"),
+                service("p2", "publish", ServiceState.FAILING, 1, "wells"),
+                service("p3", "publish", ServiceState.FAILING, 2, "wells", "zinc"));
+        await(message -> text(message).endsWith("wells\nzinc"));
+        assertThat(fromBot())
+                .filteredOn(message -> text(message).startsWith("Publisher of rows"))
+                .hasSize(2);
+    }
+
     private static StageEvent service(String id, String name, ServiceState state, int second) {
+        return service(id, name, state, second, "Start <it> again");
+    }
+
+    private static StageEvent service(String id, String name, ServiceState state, int second, String... lines) {
         return new StageEvent(
                 id,
                 name,
                 StageEvent.DEPLOYER,
                 TestEvents.BEGIN.plusSeconds(second),
                 0,
-                new EventData.ServiceChanged(name, state, "Start <it> again"));
+                new EventData.ServiceChanged(
+                        name,
+                        state,
+                        io.landfall.contract.message.Message.of("publish.notes").with("notes", List.of(lines))));
     }
 
     @Test
