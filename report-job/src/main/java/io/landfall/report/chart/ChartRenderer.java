@@ -31,6 +31,8 @@ import org.jfree.chart.annotations.XYTitleAnnotation;
 import org.jfree.chart.axis.Axis;
 import org.jfree.chart.axis.CategoryAxis;
 import org.jfree.chart.axis.DateAxis;
+import org.jfree.chart.axis.DateTickUnit;
+import org.jfree.chart.axis.DateTickUnitType;
 import org.jfree.chart.axis.NumberAxis;
 import org.jfree.chart.block.BlockBorder;
 import org.jfree.chart.plot.CategoryPlot;
@@ -57,6 +59,9 @@ import org.jfree.data.xy.DefaultXYDataset;
 /** Converts charts to those of the charting library, with a common style. */
 final class ChartRenderer {
     private static final int MOST_LABELS = 12;
+    private static final int MAX_DAYS_WITH_HOURS = 20;
+    private static final int MAX_DATE_STEPS = 5;
+    private static final double DATE_MARGIN = 0.06;
     private static final double DAY_MILLIS = 86_400_000;
     private static final double YEAR_MILLIS = 366 * DAY_MILLIS;
     static final double POINTS_A_LETTER = 4.5;
@@ -117,7 +122,14 @@ final class ChartRenderer {
         time.setTimeZone(TimeZone.getTimeZone("UTC"));
         time.setLowerMargin(0);
         time.setUpperMargin(0);
-        time.setDateFormatOverride(format(first.clock(), span(charts)));
+        double days = span(charts) / DAY_MILLIS;
+        boolean isOfDates = first.clock() == Clock.CALENDAR && hasOnlyDates(charts);
+        if (isOfDates && days >= 1 && days <= MAX_DAYS_WITH_HOURS) { // or the axis would have several labels a day
+            time.setTickUnit(new DateTickUnit(DateTickUnitType.DAY, (int) Math.ceil(days / MAX_DATE_STEPS)));
+            time.setLowerMargin(DATE_MARGIN);
+            time.setUpperMargin(DATE_MARGIN);
+        }
+        time.setDateFormatOverride(format(first.clock(), span(charts), isOfDates));
         CombinedDomainXYPlot all = new CombinedDomainXYPlot(time);
         all.setGap(6);
         for (int i = 0; i < charts.size(); i++) {
@@ -307,8 +319,17 @@ final class ChartRenderer {
         return times.length == 0 ? 1 : Math.max(1, times[times.length - 1] - times[0]);
     }
 
-    private DateFormat format(Clock clock, double span) {
-        String pattern = span > 20 * DAY_MILLIS ? "yyyy-MM-dd" : span > DAY_MILLIS ? "MM-dd HH:mm" : "HH:mm:ss";
+    private static boolean hasOnlyDates(List<TimeChart> charts) {
+        return charts.stream()
+                .flatMap(chart -> chart.traces().stream())
+                .flatMap(trace -> trace.points().stream())
+                .allMatch(point -> Double.isNaN(point.y()) || point.x() % DAY_MILLIS == 0);
+    }
+
+    private DateFormat format(Clock clock, double span, boolean isOfDates) {
+        String pattern = isOfDates || span > MAX_DAYS_WITH_HOURS * DAY_MILLIS
+                ? "yyyy-MM-dd"
+                : span > DAY_MILLIS ? "MM-dd HH:mm" : "HH:mm:ss";
         if (span > YEAR_MILLIS) { // there is a label every month at most
             pattern = "LLL yyyy";
         } else if (locale.getLanguage().equals("ru") && clock == Clock.CALENDAR) {
