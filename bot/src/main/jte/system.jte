@@ -27,7 +27,7 @@
     <p class="stored"><span class="state">${texts.get("system.well")}</span></p>
   @else
     @for(Services.Service service : services)
-      <p class="message failed"><span class="state">${texts.name("service", service.name())} ${texts.get("service." + service.state().name())}</span> <bdi>${texts.said(service.detail())}</bdi></p>
+      <p class="message failed"><span class="state">${texts.name("service", service.name())} ${texts.get("service." + service.state().name())}</span> @for(String line : texts.said(service.detail()).lines().toList())<br><bdi>${line}</bdi>@endfor</p>
     @endfor
   @endif
   <h2>${texts.get("today")}</h2>
@@ -60,7 +60,7 @@
     <h2>${texts.get("deployments")}</h2>
     <table>
       @for(Deployments.Ended ended : deployments)
-        <tr><td><time datetime="${texts.iso(ended.at())}">${texts.iso(ended.at())}</time></td><td>${ended.step().verb()}</td><td>${ended.step().release()}</td><td>${ended.step().message().orElse("")}</td></tr>
+        <tr><td><time datetime="${texts.iso(ended.at())}">${texts.iso(ended.at())}</time></td><td>${ended.step().verb()}</td><td>${ended.step().release()}</td><td>${texts.said(ended.step().coded())}</td></tr>
       @endfor
     </table>
   @endif
@@ -73,7 +73,7 @@
         @for(CommandRecords.Recorded command : commands)
           <tr class="${command.outcome().orElse("DONE").equals("DONE") ? "" : "failed"}">
             <td><time datetime="${texts.iso(command.at())}">${texts.iso(command.at())}</time></td><td>${command.by()}</td>
-            <td>${command.verb()} <bdi>${command.arguments()}</bdi></td><td><bdi>${texts.said(command.message().orElse(""))}</bdi></td></tr>
+            <td>${command.verb()} <bdi>${command.arguments()}</bdi></td><td><bdi>${texts.said(command.message())}</bdi></td></tr>
         @endfor
       </tbody>
     </table>

@@ -35,7 +35,7 @@ public final class MountNotifier implements EventReaction {
         if (before.isPresent() && before.get().changedAt().isAfter(event.time())) {
             return;
         }
-        Mounts.Mount now = new Mounts.Mount(changed.path(), changed.state(), changed.detail(), event.time());
+        Mounts.Mount now = new Mounts.Mount(changed.path(), changed.state(), changed.coded(), event.time());
         mounts.keep(transaction, now);
         MountState known = before.map(Mounts.Mount::state).orElse(MountState.LIVE);
         if (known == changed.state()) {

@@ -1,7 +1,9 @@
 package io.landfall.bot.mount;
 
+import io.landfall.bot.database.MessageColumns;
 import io.landfall.bot.database.Transaction;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.message.Message;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -10,26 +12,29 @@ import java.util.Optional;
 /** The newest known state of the inbox. */
 public final class Mounts {
     /** A mount and its state. */
-    public record Mount(String path, EventData.MountState state, String detail, Instant changedAt) {}
+    public record Mount(String path, EventData.MountState state, Message detail, Instant changedAt) {}
 
     /** The inbox that the job reported last. Other rows are of folders that it watched before. */
     public Optional<Mount> current(Transaction transaction) {
         return transaction.first(
-                "select path, state, detail, changed_at from mount order by changed_at desc limit 1", Mounts::read);
+                "select path, state, detail, coded, changed_at from mount order by changed_at desc limit 1",
+                Mounts::read);
     }
 
     void keep(Transaction transaction, Mount mount) {
         int known = transaction.update(
-                "update mount set state = ?, detail = ?, changed_at = ? where path = ?",
+                "update mount set state = ?, detail = ?, coded = ?, changed_at = ? where path = ?",
                 mount.state().name(),
-                mount.detail(),
+                mount.detail().english(),
+                MessageColumns.coded(mount.detail()),
                 mount.changedAt(),
                 mount.path());
         if (known == 0) {
             transaction.update(
-                    "insert into mount (state, detail, changed_at, path) values (?, ?, ?, ?)",
+                    "insert into mount (state, detail, coded, changed_at, path) values (?, ?, ?, ?, ?)",
                     mount.state().name(),
-                    mount.detail(),
+                    mount.detail().english(),
+                    MessageColumns.coded(mount.detail()),
                     mount.changedAt(),
                     mount.path());
         }
@@ -39,7 +44,7 @@ public final class Mounts {
         return new Mount(
                 row.getString("path"),
                 EventData.MountState.valueOf(row.getString("state")),
-                row.getString("detail"),
+                MessageColumns.read(row, "detail"),
                 Transaction.instant(row, "changed_at").orElse(Instant.EPOCH));
     }
 }

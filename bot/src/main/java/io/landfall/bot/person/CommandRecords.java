@@ -1,10 +1,12 @@
 package io.landfall.bot.person;
 
+import io.landfall.bot.database.MessageColumns;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.event.EventReaction;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.time.Clock;
 import java.time.Instant;
@@ -37,7 +39,7 @@ public final class CommandRecords implements EventReaction {
      * @param message the answer; external text
      */
     public record Recorded(
-            Instant at, String by, String verb, String arguments, Optional<String> outcome, Optional<String> message) {}
+            Instant at, String by, String verb, String arguments, Optional<String> outcome, Message message) {}
 
     @Override
     public void react(Transaction transaction, StageEvent event) {
@@ -57,9 +59,10 @@ public final class CommandRecords implements EventReaction {
                 && result.verb().filter(UNRECORDED::contains).isEmpty()) {
             begin(transaction, result.commandId(), event.time());
             transaction.update(
-                    "update command_record set outcome = ?, message = ? where command_id = ?",
+                    "update command_record set outcome = ?, message = ?, coded = ? where command_id = ?",
                     result.outcome().name(),
                     result.message(),
+                    MessageColumns.coded(result.coded()),
                     result.commandId());
         }
     }
@@ -72,7 +75,14 @@ public final class CommandRecords implements EventReaction {
      */
     public void refuse(Transaction transaction, String key, long userId, String text) {
         String verb = UntrustedText.line(text, LONGEST_NAME);
-        note(transaction, "refused-" + key, "telegram:" + userId, verb, "", "REFUSED", "not permitted");
+        note(
+                transaction,
+                "refused-" + key,
+                "telegram:" + userId,
+                verb,
+                "",
+                "REFUSED",
+                Message.of("command.not-permitted"));
     }
 
     /**
@@ -83,7 +93,7 @@ public final class CommandRecords implements EventReaction {
      * @param arguments on one line; external text
      */
     public void done(Transaction transaction, String key, String by, String verb, String arguments) {
-        note(transaction, "done-" + key, by, verb, arguments, "DONE", "");
+        note(transaction, "done-" + key, by, verb, arguments, "DONE", Message.NONE);
     }
 
     private void note(
@@ -93,16 +103,17 @@ public final class CommandRecords implements EventReaction {
             String verb,
             String arguments,
             String outcome,
-            String message) {
+            Message message) {
         begin(transaction, id, clock.instant());
         transaction.update(
-                "update command_record set asked_by = ?, verb = ?, arguments = ?, outcome = ?, message = ?"
+                "update command_record set asked_by = ?, verb = ?, arguments = ?, outcome = ?, message = ?, coded = ?"
                         + " where command_id = ?",
                 by,
                 verb,
                 arguments,
                 outcome,
-                message,
+                message.english(),
+                MessageColumns.coded(message),
                 id);
     }
 
@@ -115,7 +126,7 @@ public final class CommandRecords implements EventReaction {
      */
     public void sent(Transaction transaction, String key, long userId, String path, Optional<String> problem) {
         String outcome = problem.isPresent() ? "FAILED" : "DONE";
-        note(transaction, "sent-" + key, "telegram:" + userId, "send", path, outcome, problem.orElse(""));
+        note(transaction, "sent-" + key, "telegram:" + userId, "send", path, outcome, Message.text(problem.orElse("")));
     }
 
     /** The answer may be read before the command, since they lie in different topics. */
@@ -132,7 +143,7 @@ public final class CommandRecords implements EventReaction {
     /** The newest first. */
     public List<Recorded> newest(Transaction transaction, int most) {
         return transaction.query(
-                "select asked_at, asked_by, verb, arguments, outcome, message from command_record"
+                "select asked_at, asked_by, verb, arguments, outcome, message, coded from command_record"
                         + " where asked_by <> '' order by asked_at desc, command_id fetch first ? rows only",
                 row -> new Recorded(
                         Transaction.instant(row, "asked_at").orElse(Instant.EPOCH),
@@ -140,7 +151,7 @@ public final class CommandRecords implements EventReaction {
                         row.getString("verb"),
                         row.getString("arguments"),
                         Transaction.text(row, "outcome"),
-                        Transaction.text(row, "message")),
+                        MessageColumns.read(row, "message")),
                 most);
     }
 }

@@ -84,7 +84,7 @@ public final class BotStatusCommand implements BotCommand {
             text.text(" " + ServiceText.standing(service.name(), service.state(), texts) + " ")
                     .say("status.for", age(service.changedAt(), texts))
                     .line();
-            text.sentence(service.detail()).line();
+            text.sentences(service.detail()).line();
         }
     }
 

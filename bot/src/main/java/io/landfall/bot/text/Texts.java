@@ -63,11 +63,6 @@ public final class Texts {
         return message.in(language());
     }
 
-    /** A message without a code. */
-    public String said(String english) {
-        return said(Message.uncoded(english));
-    }
-
     /** A number with separators. */
     public String number(long number) {
         return String.format(locale, "%,d", number);

@@ -6,6 +6,7 @@ import io.landfall.bot.TestDatabase;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.mount.Mounts.Mount;
 import io.landfall.contract.event.EventData.MountState;
+import io.landfall.contract.message.Message;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +21,7 @@ class MountsTest {
         try (Database database = TestDatabase.open(folder)) {
             for (String path : List.of("/mnt/a", "/mnt/b", "/mnt/a")) {
                 time = time.plusSeconds(1);
-                Mount reported = new Mount(path, MountState.LIVE, "", time);
+                Mount reported = new Mount(path, MountState.LIVE, Message.text(""), time);
                 database.change(transaction -> mounts.keep(transaction, reported));
 
                 assertThat(database.inTransaction(mounts::current).map(Mount::path))

@@ -18,6 +18,7 @@ import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.message.Message;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -32,7 +33,9 @@ final class Examples {
     static final LocalDate DAY = LocalDate.of(2026, 4, 17);
     static final String SHA256 = "9f".repeat(32);
     static final RowCounts ROWS = new RowCounts(3000, 2990, 10, 0);
-    static final List<RejectedLine> FIRST = List.of(new RejectedLine(17, "'Mode': 'x' is not one of eco, sport"));
+    static final List<RejectedLine> FIRST = List.of(new RejectedLine(
+            17,
+            Message.of("row.enum").with("column", "Mode").with("value", "x").with("allowed", List.of("eco", "sport"))));
 
     static final Map<String, Long> REJECTS = Map.of(
             ":columns", 2L,
@@ -43,6 +46,14 @@ final class Examples {
             "speed_kmh:required", 1L,
             "time:required", 1L,
             "time:type", 1L);
+
+    private static final List<Message> NOTES =
+            List.of(Message.of("note.missing-columns").with("columns", "'rear_left'"));
+    private static final List<Message> CORRECTED =
+            List.of(Message.of("correction.done").with("rows", 12).with("files", List.of("run-0416.csv")));
+    private static final Message WITHDRAWAL =
+            Message.of("file.withdrawn").with("user", "telegram:4711").with("reason", "it holds names of patients");
+    private static final Message UNCLOSED = Message.of("text.unclosed-quote").with("line", 17);
 
     static final UnitRef UNIT = UnitRef.of(FILE);
     static final Part GOOD = new Part(Part.Kind.CURATED, Layout.curated(UNIT, DAY, 0), 2990, 412_003);
@@ -55,7 +66,7 @@ final class Examples {
             .steps(List.of("scale speed_kmh × 1 + 0"))
             .time(LedgerEntry.LANDED, TIME.plusMillis(40))
             .time(LedgerEntry.SEALED, TIME.plusSeconds(2))
-            .notes(List.of("column rear_left is missing; it is empty in every row"))
+            .codedNotes(NOTES)
             .companions(
                     List.of(new KeptCompanion(
                             "plan",
@@ -69,7 +80,7 @@ final class Examples {
 
     static final LedgerEntry FAILED = entry(UNIT)
             .content(Optional.of(RawCopy.single(Layout.raw(UNIT, DAY))), SHA256)
-            .failed(new LedgerEntry.Failure("landing", "missing-columns", "the header lacks Время"))
+            .failed(new LedgerEntry.Failure("landing", "unclosed-quote", UNCLOSED))
             .supersedes(Optional.of(1))
             .build();
 
@@ -81,13 +92,13 @@ final class Examples {
     static final LedgerEntry CORRECTION = entry(UNIT)
             .content(Optional.of(RawCopy.single(Layout.raw(UNIT, DAY))), SHA256)
             .correction()
-            .notes(List.of("12 rows corrected in run-0416.csv"))
+            .codedNotes(CORRECTED)
             .build();
 
     static final LedgerEntry WITHDRAWN = entry(UNIT)
             .content(Optional.empty(), SHA256)
             .withdrawn()
-            .notes(List.of("withdrawn by telegram:4711: it holds names of patients"))
+            .codedNotes(List.of(WITHDRAWAL))
             .build();
 
     /** A file that was sealed with others: their tar holds its raw copy, their parts its rows. */
@@ -110,7 +121,11 @@ final class Examples {
 
     /** A file that is reported before it is taken. */
     static final EventData.FileArrived WAITING = new EventData.FileArrived(
-            FILE, 1_056_293, TIME, ArrivalState.WAITING, Optional.of("run-0417.yaml, which belongs to it"));
+            FILE,
+            1_056_293,
+            TIME,
+            ArrivalState.WAITING,
+            Message.of("wait.companions").with("files", List.of("run-0417.yaml")));
 
     private static final Document PDF = new Document("pdf", "vehicle-recording/run-0417.pdf", 48_211, "ab".repeat(32));
 
@@ -119,18 +134,21 @@ final class Examples {
             new EventData.FileArrived(FILE, 1_056_293, TIME, ArrivalState.WHOLE, Optional.empty()),
             new EventData.FileLanded(FILE, 1_056_293, SHA256, Layout.raw(UNIT, DAY), 1),
             new EventData.FileProgress(FILE, 1, 1, 3000),
-            new EventData.FileValidated(
-                    FILE, ROWS, REJECTS, FIRST, List.of("column rear_left is missing; it is empty in every row")),
+            new EventData.FileValidated(FILE, ROWS, REJECTS, FIRST, Message.inEnglish(NOTES), NOTES),
             new EventData.FilePreprocessed(FILE, 2990, 0, List.of()),
             new EventData.FileSealed(
                     FILE, ROWS, "1.0.0", Layout.ledger(UNIT), List.of(GOOD.path()), List.of(BAD.path())),
-            new EventData.FileCleared(FILE, "archived", "archive/vehicle-recording/run-0417.csv"),
-            new EventData.FileCorrected(FILE, List.of("12 rows of 2 files are corrected: run-0416.csv, run-0417.csv")),
-            new EventData.FileWithdrawn(FILE, "withdrawn by telegram:4711: it holds names of patients", TIME),
-            new EventData.FileFailed(FILE, "landing", "missing-columns", "the header lacks Время"),
-            new EventData.MountChanged("var/inbox", MountState.DEAD, "the folder is gone"),
+            new EventData.FileCleared(
+                    FILE, "archived", Message.of("inbox.archived").with("folder", "archive/vehicle-recording")),
+            new EventData.FileCorrected(FILE, Message.inEnglish(CORRECTED), CORRECTED),
+            new EventData.FileWithdrawn(FILE, WITHDRAWAL, TIME),
+            new EventData.FileFailed(FILE, "landing", "unclosed-quote", UNCLOSED),
+            new EventData.MountChanged(
+                    "var/inbox", MountState.DEAD, Message.of("inbox.gone").with("path", "var/inbox")),
             new EventData.ServiceChanged(
-                    "report", ServiceState.DOWN, "no report service has asked for work for 60 s; see its log"),
+                    "report",
+                    ServiceState.DOWN,
+                    Message.of("service.down").with("effect", Message.of("service.report.effect"))),
             new EventData.DatasetsChanged(3, List.of(new EventData.Dataset("vehicle-recording", "Vehicle recording"))),
             new EventData.ReportReady(
                     "recording-summary-" + FILE.key(),
@@ -145,7 +163,11 @@ final class Examples {
                     List.of(PDF),
                     Optional.empty()),
             new EventData.ReportFailed(
-                    "cmd-1", "climate-daily", Optional.empty(), "no sealed file has rows in 2031", Optional.of("c-1")),
+                    "cmd-1",
+                    "climate-daily",
+                    Optional.empty(),
+                    Message.of("report.timeout").with("seconds", 600),
+                    Optional.of("c-1")),
             new EventData.ReportDelivered("recording-summary-" + FILE.key(), "vehicle-recording", "telegram", "4711"),
             new EventData.Command(
                     "report",
@@ -154,7 +176,7 @@ final class Examples {
             new EventData.CommandResult(
                     "c-1",
                     Outcome.DONE,
-                    "climate-daily is resumed; waiting files are processed now",
+                    Message.of("command.resume.done").with("dataset", "climate-daily"),
                     Optional.of("resume"),
                     Optional.of("climate-daily")),
             new EventData.RedeployStep(
@@ -166,7 +188,7 @@ final class Examples {
                     "0.1.0-9b8a7c6d5e4f",
                     2,
                     Optional.of("hdfs://namenode:8020/landfall/flink/savepoints/c-2/savepoint-1f0c3d-5e7a9b0c1d2e"),
-                    Optional.of("the job has ended"),
+                    Message.of("deploy.stopped"),
                     1_840));
 
     private Examples() {}

@@ -1,6 +1,8 @@
 package io.landfall.deployer;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import io.landfall.deployer.flink.FlinkRest;
 import io.landfall.deployer.flink.JobControl;
 import java.io.IOException;
@@ -47,23 +49,25 @@ final class AcceptanceChecks {
     /** The result so far. */
     sealed interface Verdict {
         /** All checks are passed. */
-        record Passed(String message) implements Verdict {}
+        record Passed(Message message) implements Verdict {}
 
         /** One has failed. */
-        record Failed(String reason) implements Verdict {}
+        record Failed(Message reason) implements Verdict {}
 
         /** Not all yet. */
         record Open() implements Verdict {}
     }
 
     /** Why the job has failed, if it has, by Flink's description of it. */
-    Optional<String> failure(String job, JsonNode found) throws IOException, InterruptedException {
+    Optional<Message> failure(String job, JsonNode found) throws IOException, InterruptedException {
         String state = found.path("state").asText();
         long restarts = flink.restarts(job);
-        Optional<String> cause = flink.lastFailure(job);
+        Optional<Message> cause = flink.lastFailure(job).map(Message::text);
         if (state.equals("FAILED") || state.equals("CANCELED") || state.equals("FINISHED") || restarts > 0) {
-            return Optional.of("the job is " + state + " after " + restarts + " restarts"
-                    + cause.map(text -> ": " + text).orElse(""));
+            return Optional.of(Message.of("deploy.restarted")
+                    .with("state", state)
+                    .with("restarts", restarts)
+                    .with("cause", Phrases.cause(cause)));
         }
         return cause;
     }
@@ -72,20 +76,22 @@ final class AcceptanceChecks {
     Verdict look(String job, Instant since, Instant now) throws IOException, InterruptedException {
         Optional<JsonNode> found = flink.find(job);
         if (found.isEmpty()) {
-            return new Verdict.Failed("Flink no longer knows the job");
+            return new Verdict.Failed(Message.of("deploy.job-unknown"));
         }
-        Optional<String> failure = failure(job, found.get());
+        Optional<Message> failure = failure(job, found.get());
         if (failure.isPresent()) {
             return new Verdict.Failed(failure.get());
         }
         if (flink.failedCheckpoints(job, since) >= FAILED_CHECKPOINTS) {
-            return new Verdict.Failed(FAILED_CHECKPOINTS + " checkpoints failed"
-                    + flink.checkpointFailure(job).map(cause -> ": " + cause).orElse(""));
+            return new Verdict.Failed(Message.of("deploy.checkpoints-failed")
+                    .with("checkpoints", FAILED_CHECKPOINTS)
+                    .with("cause", Phrases.cause(flink.checkpointFailure(job).map(Message::text))));
         }
         int checkpoints = flink.checkpoints(job);
         Duration lasted = Duration.between(since, now);
         if (checkpoints == 0 && lasted.compareTo(TO_FIRST_CHECKPOINT) > 0) {
-            return new Verdict.Failed("it completed no checkpoint within " + TO_FIRST_CHECKPOINT.toSeconds() + " s");
+            return new Verdict.Failed(
+                    Message.of("deploy.no-checkpoint").with("seconds", TO_FIRST_CHECKPOINT.toSeconds()));
         }
         ProbeFile.Outcome probed = probe.look();
         if (probed instanceof ProbeFile.Outcome.Wrong wrong) {
@@ -94,13 +100,20 @@ final class AcceptanceChecks {
         boolean works = probed instanceof ProbeFile.Outcome.Right || workDone.since(since) > 0;
         boolean runs = JobControl.allRun(found.get());
         if (runs && checkpoints >= CHECKPOINTS && works && lasted.compareTo(TO_LAST) >= 0) {
-            return new Verdict.Passed(checkpoints + " checkpoints, "
-                    + (probed instanceof ProbeFile.Outcome.Right ? "the probe file came through" : "files go on"));
+            return new Verdict.Passed(Message.of("deploy.passed")
+                    .with("checkpoints", checkpoints)
+                    .with(
+                            "work",
+                            probed instanceof ProbeFile.Outcome.Right
+                                    ? Message.of("deploy.probe-passed")
+                                    : Message.of("deploy.files-go-on")));
         }
         if (lasted.compareTo(TO_PASS) > 0) {
-            return new Verdict.Failed("within " + TO_PASS.toSeconds() + " s it completed " + checkpoints
-                    + " checkpoints, and " + (works ? "files went on" : "no file went on, nor the probe")
-                    + (runs ? "" : ", and not all of it runs"));
+            return new Verdict.Failed(Message.of("deploy.not-passed")
+                    .with("seconds", TO_PASS.toSeconds())
+                    .with("checkpoints", checkpoints)
+                    .with("work", works ? Message.of("deploy.files-went-on") : Message.of("deploy.nothing-went-on"))
+                    .with("running", runs ? Message.NONE : Message.of("deploy.partly-running")));
         }
         if (runs && checkpoints < CHECKPOINTS) {
             flink.triggerCheckpoint(job, RequestIds.of(job, "checkpoint " + checkpoints));

@@ -8,6 +8,7 @@ import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventData.RedeployStep;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.message.Message;
 import io.landfall.deployer.flink.JobControl;
 import io.landfall.deployer.flink.StartException;
 import java.io.IOException;
@@ -145,15 +146,16 @@ final class DeployerService {
         }
         Optional<Deployment> last = log.last();
         if (last.isEmpty()) {
-            refuse(event, verb.get(), "the job has never been started; the deployer is about to");
+            refuse(event, verb.get(), Message.of("deploy.never-started"));
             return;
         }
         if (!last.get().hasEnded()) {
             refuse(
                     event,
                     verb.get(),
-                    "another " + last.get().verb().word() + " is under way, for "
-                            + last.get().requestedBy() + "; ask again when it has ended");
+                    Message.of("deploy.busy")
+                            .with("verb", last.get().verb().word())
+                            .with("user", last.get().requestedBy()));
             return;
         }
         try {
@@ -162,7 +164,7 @@ final class DeployerService {
             log.add(step);
             LOG.info("{}", describe(step));
         } catch (InvalidRequestException e) {
-            refuse(event, verb.get(), String.valueOf(e.getMessage()));
+            refuse(event, verb.get(), e.coded());
         }
     }
 
@@ -198,7 +200,7 @@ final class DeployerService {
                         meant.orElse(wanted),
                         Optional.empty(),
                         now)
-                .to(DeploymentStep.KEPT, now, "the job is started with the deployer's own release"));
+                .to(DeploymentStep.KEPT, now, Message.of("deploy.own-release")));
         return wanted;
     }
 
@@ -228,7 +230,7 @@ final class DeployerService {
                         step.before().release(),
                         step.before().parallelism(parallelism),
                         step.savepoint(),
-                        step.message(),
+                        step.coded(),
                         step.sinceRequest(at).toMillis())));
         if (step.hasEnded()) {
             Outcome outcome = switch (step.step()) {
@@ -236,16 +238,17 @@ final class DeployerService {
                 case REFUSED -> Outcome.REFUSED;
                 default -> Outcome.FAILED;
             };
-            answer(step.commandId(), step.verb(), outcome, step.message().orElse(""), at);
+            answer(step.commandId(), step.verb(), outcome, step.coded(), at);
         }
     }
 
-    private void refuse(StageEvent event, DeploymentVerb verb, String reason) throws IOException, InterruptedException {
+    private void refuse(StageEvent event, DeploymentVerb verb, Message reason)
+            throws IOException, InterruptedException {
         LOG.info("refused {} for {}: {}", verb.word(), event.id(), reason);
         answer(event.id(), verb, Outcome.REFUSED, reason, event.time());
     }
 
-    private void answer(String commandId, DeploymentVerb verb, Outcome outcome, String message, Instant at)
+    private void answer(String commandId, DeploymentVerb verb, Outcome outcome, Message message, Instant at)
             throws IOException, InterruptedException {
         client.publish(new StageEvent(
                 commandId + "-result",

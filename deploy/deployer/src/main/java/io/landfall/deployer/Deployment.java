@@ -1,7 +1,9 @@
 package io.landfall.deployer;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.landfall.contract.event.DeploymentStep;
 import io.landfall.contract.event.DeploymentVerb;
+import io.landfall.contract.message.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -35,7 +37,8 @@ public record Deployment(
         Optional<String> from,
         Optional<String> savepoint,
         Optional<String> message,
-        Map<DeploymentStep, Instant> times) {
+        Map<DeploymentStep, Instant> times,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Message coded) {
 
     /** Requests the starts that no command asked for. */
     static final String DEPLOYER = "deployer";
@@ -46,6 +49,7 @@ public record Deployment(
     /** Copies the map. */
     public Deployment {
         times = Map.copyOf(times);
+        coded = coded.beside(message.orElse(""));
     }
 
     /** The first step of a command. */
@@ -69,27 +73,28 @@ public record Deployment(
                 from,
                 Optional.empty(),
                 Optional.empty(),
-                Map.of(DeploymentStep.REQUESTED, now));
+                Map.of(DeploymentStep.REQUESTED, now),
+                Message.NONE);
     }
 
     /** The next step, with what people should know of it. */
-    Deployment to(DeploymentStep next, Instant now, String text) {
+    Deployment to(DeploymentStep next, Instant now, Message text) {
         Map<DeploymentStep, Instant> reached = new EnumMap<>(DeploymentStep.class);
         reached.putAll(times);
         reached.put(next, now);
-        return changed(number, next, job, savepoint, text.isEmpty() ? Optional.empty() : Optional.of(text), reached);
+        return changed(number, next, job, savepoint, text, reached);
     }
 
     Deployment withJob(String id) {
-        return changed(number, step, Optional.of(id), savepoint, message, times);
+        return changed(number, step, Optional.of(id), savepoint, coded, times);
     }
 
     Deployment withSavepoint(String path) {
-        return changed(number, step, job, Optional.of(path), message, times);
+        return changed(number, step, job, Optional.of(path), coded, times);
     }
 
     Deployment numbered(long next) {
-        return changed(next, step, job, savepoint, message, times);
+        return changed(next, step, job, savepoint, coded, times);
     }
 
     private Deployment changed(
@@ -97,7 +102,7 @@ public record Deployment(
             DeploymentStep newStep,
             Optional<String> newJob,
             Optional<String> newSavepoint,
-            Optional<String> newMessage,
+            Message newMessage,
             Map<DeploymentStep, Instant> newTimes) {
         return new Deployment(
                 newNumber,
@@ -110,8 +115,9 @@ public record Deployment(
                 newJob,
                 from,
                 newSavepoint,
-                newMessage,
-                newTimes);
+                newMessage.ifAny().map(Message::english),
+                newTimes,
+                newMessage);
     }
 
     /** Whether nothing is left to do for the command. */

@@ -3,6 +3,7 @@ package io.landfall.deployer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.event.DeploymentStep;
 import io.landfall.contract.event.DeploymentVerb;
+import io.landfall.contract.message.Message;
 import io.landfall.deployer.flink.FlinkRefusalException;
 import io.landfall.deployer.flink.FlinkRest;
 import io.landfall.deployer.flink.JobControl;
@@ -66,14 +67,15 @@ final class DeploymentSteps {
             case CHECKED ->
                 deployment.verb() == DeploymentVerb.SAVEPOINT
                         ? write(deployment)
-                        : Optional.of(to(deployment, DeploymentStep.STOPPING, "the job is writing a savepoint"));
+                        : Optional.of(to(deployment, DeploymentStep.STOPPING, Message.of("deploy.stopping")));
             case STOPPING -> stop(deployment);
             case STOPPED -> {
                 acceptance.prepare();
                 yield Optional.of(to(
                         deployment.withJob(id(deployment, "start")),
                         DeploymentStep.STARTING,
-                        "starting " + deployment.wanted().release()));
+                        Message.of("deploy.starting")
+                                .with("release", deployment.wanted().release())));
             }
             case STARTING -> start(deployment);
             case RUNNING -> prove(deployment);
@@ -85,14 +87,14 @@ final class DeploymentSteps {
     private Deployment check(Deployment deployment) throws IOException, InterruptedException {
         Optional<FlinkRest.Job> running = job.current();
         if (running.isEmpty()) {
-            return to(deployment, DeploymentStep.REFUSED, "no job runs; the deployer is starting it");
+            return to(deployment, DeploymentStep.REFUSED, Message.of("deploy.no-job"));
         }
         String id = running.get().id();
-        Optional<String> problem =
+        Optional<Message> problem =
                 checks.problem(deployment, id, deployment.wanted().parallelism(parallelism));
         return problem.isPresent()
                 ? to(deployment, DeploymentStep.REFUSED, problem.get())
-                : to(deployment.withJob(id), DeploymentStep.CHECKED, "all checks are passed");
+                : to(deployment.withJob(id), DeploymentStep.CHECKED, Message.of("deploy.checked"));
     }
 
     /** A savepoint of a job that goes on. */
@@ -104,16 +106,22 @@ final class DeploymentSteps {
             Optional<FlinkRest.Savepoint> written = flink.savepoint(running, request);
             if (written.isPresent()) {
                 String path = written.get().savepoint();
-                return Optional.of(to(deployment.withSavepoint(path), DeploymentStep.KEPT, "the savepoint is " + path));
+                return Optional.of(to(
+                        deployment.withSavepoint(path),
+                        DeploymentStep.KEPT,
+                        Message.of("deploy.savepoint").with("path", path)));
             }
         } catch (FlinkRefusalException e) {
-            return Optional.of(to(deployment, DeploymentStep.REFUSED, "no savepoint: " + e.getMessage()));
+            return Optional.of(to(
+                    deployment,
+                    DeploymentStep.REFUSED,
+                    Message.of("deploy.no-savepoint").with("error", e.getMessage())));
         }
         return isOver(deployment, TO_STOP)
                 ? Optional.of(to(
                         deployment,
                         DeploymentStep.REFUSED,
-                        "the savepoint was not complete within " + TO_STOP.toSeconds() + " s"))
+                        Message.of("deploy.savepoint-timeout").with("seconds", TO_STOP.toSeconds())))
                 : Optional.empty();
     }
 
@@ -131,8 +139,8 @@ final class DeploymentSteps {
                     deployment.withSavepoint(path.get()),
                     DeploymentStep.STOPPED,
                     state.equals("FINISHED")
-                            ? "the job has ended"
-                            : "the job is " + state + "; its last state is taken"));
+                            ? Message.of("deploy.stopped")
+                            : Message.of("deploy.ended-otherwise").with("state", state)));
         }
         String problem = "";
         try {
@@ -144,7 +152,7 @@ final class DeploymentSteps {
                 return Optional.of(to(
                         deployment.withSavepoint(written.get().savepoint()),
                         DeploymentStep.STOPPED,
-                        "the job has ended"));
+                        Message.of("deploy.stopped")));
             }
         } catch (FlinkRefusalException e) {
             problem = String.valueOf(e.getMessage());
@@ -153,7 +161,7 @@ final class DeploymentSteps {
             return Optional.of(to(
                     deployment,
                     DeploymentStep.REFUSED,
-                    "the job goes on, since it could not be stopped with a savepoint: " + problem));
+                    Message.of("deploy.not-stopped").with("error", problem)));
         }
         if (isOver(deployment, TO_STOP)) {
             job.cancelCurrent(); // its last checkpoint is the state then, which the next look finds
@@ -173,20 +181,22 @@ final class DeploymentSteps {
                 submit(deployment.wanted(), id, deployment.from().or(deployment::savepoint));
             } catch (FlinkRefusalException e) {
                 if (flink.find(id).isEmpty()) {
-                    return Optional.of(giveUp(deployment, "it can't be started: " + e.getMessage()));
+                    return Optional.of(
+                            giveUp(deployment, Message.of("deploy.not-started").with("error", e.getMessage())));
                 }
             }
             return Optional.empty();
         }
-        Optional<String> failure = acceptance.failure(id, found.get());
+        Optional<Message> failure = acceptance.failure(id, found.get());
         if (failure.isPresent()) {
             return Optional.of(giveUp(deployment, failure.get()));
         }
         if (JobControl.allRun(found.get())) {
-            return Optional.of(to(deployment, DeploymentStep.RUNNING, "all its parts run"));
+            return Optional.of(to(deployment, DeploymentStep.RUNNING, Message.of("deploy.running")));
         }
         return isOver(deployment, TO_RUN)
-                ? Optional.of(giveUp(deployment, "it does not run after " + TO_RUN.toSeconds() + " s"))
+                ? Optional.of(
+                        giveUp(deployment, Message.of("deploy.start-timeout").with("seconds", TO_RUN.toSeconds())))
                 : Optional.empty();
     }
 
@@ -194,19 +204,21 @@ final class DeploymentSteps {
         Instant since = deployment.at(DeploymentStep.RUNNING).orElseThrow();
         AcceptanceChecks.Verdict verdict = acceptance.look(deployment.job().orElseThrow(), since, clock.instant());
         if (verdict instanceof AcceptanceChecks.Verdict.Passed passed) {
-            return Optional.of(to(deployment, DeploymentStep.KEPT, said(deployment, "runs") + passed.message()));
+            return Optional.of(to(deployment, DeploymentStep.KEPT, kept(deployment, passed.message())));
         }
         return verdict instanceof AcceptanceChecks.Verdict.Failed failed
                 ? Optional.of(giveUp(deployment, failed.reason()))
                 : Optional.empty();
     }
 
-    private Deployment giveUp(Deployment deployment, String reason) {
+    private Deployment giveUp(Deployment deployment, Message reason) {
         return to(
                 deployment,
                 DeploymentStep.RETURNING,
-                "going back to " + deployment.before().release() + ", since of "
-                        + deployment.wanted().release() + " " + shortened(reason));
+                Message.of("deploy.returning")
+                        .with("before", deployment.before().release())
+                        .with("release", deployment.wanted().release())
+                        .with("reason", reason.mapTexts(DeploymentSteps::shortened)));
     }
 
     /** The job before, from the savepoint with which it stopped; if not even that can be, from whatever state there is. */
@@ -232,10 +244,7 @@ final class DeploymentSteps {
             }
         }
         return job.runs()
-                ? Optional.of(to(
-                        deployment,
-                        DeploymentStep.RETURNED,
-                        said(deployment, "runs again") + deployment.message().orElse("")))
+                ? Optional.of(to(deployment, DeploymentStep.RETURNED, returned(deployment)))
                 : Optional.empty();
     }
 
@@ -246,18 +255,29 @@ final class DeploymentSteps {
     }
 
     /** What runs and how long none did, for people. */
-    private String said(Deployment deployment, String runs) {
-        DeployedRelease running = runs.equals("runs") ? deployment.wanted() : deployment.before();
-        Instant back =
-                runs.equals("runs") ? deployment.at(DeploymentStep.RUNNING).orElseThrow() : clock.instant();
+    private Message kept(Deployment deployment, Message checks) {
+        return Message.of("deploy.kept")
+                .with("release", deployment.wanted().release())
+                .with("parallelism", deployment.wanted().parallelism(parallelism))
+                .with(
+                        "seconds",
+                        pauseSeconds(
+                                deployment,
+                                deployment.at(DeploymentStep.RUNNING).orElseThrow()))
+                .with("checks", checks);
+    }
+
+    private Message returned(Deployment deployment) {
+        return Message.of("deploy.returned")
+                .with("release", deployment.before().release())
+                .with("parallelism", deployment.before().parallelism(parallelism))
+                .with("seconds", pauseSeconds(deployment, clock.instant()))
+                .with("reason", deployment.coded());
+    }
+
+    private static String pauseSeconds(Deployment deployment, Instant back) {
         Duration pause = Duration.between(deployment.at(DeploymentStep.STOPPING).orElse(back), back);
-        return String.format(
-                Locale.ROOT,
-                "%s %s with parallelism %d, after a pause of %.1f s; ",
-                running.release(),
-                runs,
-                running.parallelism(parallelism),
-                pause.toMillis() / 1e3);
+        return String.format(Locale.ROOT, "%.1f", pause.toMillis() / 1e3);
     }
 
     private static boolean hasEnded(JsonNode job) {
@@ -269,7 +289,7 @@ final class DeploymentSteps {
         return deployment.sinceStep(clock.instant()).compareTo(limit) > 0;
     }
 
-    private Deployment to(Deployment deployment, DeploymentStep step, String message) {
+    private Deployment to(Deployment deployment, DeploymentStep step, Message message) {
         return deployment.to(step, clock.instant(), message);
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.deployer;
 
+import io.landfall.contract.message.Message;
 import io.landfall.deployer.flink.FlinkRefusalException;
 import io.landfall.deployer.flink.FlinkRest;
 import io.landfall.deployer.flink.JobControl;
@@ -28,32 +29,37 @@ final class PreconditionChecks {
      * @param job Flink's id of the running job
      * @return what is wrong; empty if nothing is
      */
-    Optional<String> problem(Deployment deployment, String job, int parallelism)
+    Optional<Message> problem(Deployment deployment, String job, int parallelism)
             throws IOException, InterruptedException {
         if (!JobControl.allRun(flink.job(job))) {
-            return Optional.of("not all of the job runs now; ask again when ./landfall status says that it does");
+            return Optional.of(Message.of("deploy.not-ready"));
         }
         int slots = flink.slots();
         if (slots < parallelism) {
-            return Optional.of("parallelism " + parallelism + " needs as many task slots, and there are " + slots);
+            return Optional.of(Message.of("deploy.few-slots")
+                    .with("parallelism", parallelism)
+                    .with("slots", slots));
         }
         Release wanted = releases.fetch(deployment.wanted().release());
         Release before = releases.fetch(deployment.before().release());
         List<String> lost = new ArrayList<>(before.stateful());
         lost.removeAll(wanted.stateful());
         if (!lost.isEmpty()) {
-            return Optional.of("release " + wanted.id() + " has no operator for the state of " + String.join(", ", lost)
-                    + " of release " + before.id());
+            return Optional.of(Message.of("deploy.state-lost")
+                    .with("release", wanted.id())
+                    .with("operators", lost)
+                    .with("before", before.id()));
         }
         try {
             flink.plan(wanted.jar(), deployment.wanted().arguments());
         } catch (FlinkRefusalException e) {
-            return Optional.of("release " + wanted.id() + " can't be started: " + e.getMessage());
+            return Optional.of(Message.of("deploy.bad-release")
+                    .with("release", wanted.id())
+                    .with("error", e.getMessage()));
         }
         return checkpointed(job, deployment.commandId())
                 ? Optional.empty()
-                : Optional.of("the running job has completed no checkpoint within " + CHECKPOINT.toSeconds()
-                        + " s, so that it would hardly stop with its state");
+                : Optional.of(Message.of("deploy.no-recent-checkpoint").with("seconds", CHECKPOINT.toSeconds()));
     }
 
     private boolean checkpointed(String job, String commandId) throws IOException, InterruptedException {

@@ -9,6 +9,8 @@ import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -49,7 +51,7 @@ final class ProbeFile {
         record Right() implements Outcome {}
 
         /** It came out in another way. */
-        record Wrong(String reason) implements Outcome {}
+        record Wrong(Message reason) implements Outcome {}
     }
 
     /** Puts it into the queue once more; no job must run, so that whatever comes out is the next one's. */
@@ -74,9 +76,13 @@ final class ProbeFile {
                 && entry.rejectsByRule().equals(REJECTS)) {
             return new Outcome.Right();
         }
-        return new Outcome.Wrong("a probe file with " + ROWS + " and rejects " + REJECTS + " came out " + entry.status()
-                + " with " + entry.rows() + " and rejects " + entry.rejectsByRule()
-                + entry.failure().map(failure -> ": " + failure.message()).orElse(""));
+        return new Outcome.Wrong(Message.of("deploy.probe-wrong")
+                .with("expectedRows", ROWS)
+                .with("expectedRejects", REJECTS)
+                .with("status", entry.status())
+                .with("rows", entry.rows())
+                .with("rejects", entry.rejectsByRule())
+                .with("cause", Phrases.cause(entry.failure().map(LedgerEntry.Failure::coded))));
     }
 
     static byte[] resource(String name) {

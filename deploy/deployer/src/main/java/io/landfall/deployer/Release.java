@@ -1,5 +1,6 @@
 package io.landfall.deployer;
 
+import io.landfall.contract.message.Message;
 import io.landfall.deployer.terminal.Refusal;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,7 +64,8 @@ public record Release(String id, Path jar, List<String> stateful) {
             }
             return new Release(id, jar, stateful);
         } catch (ZipException e) {
-            throw new InvalidRequestException(jar + " is no jar: " + e.getMessage());
+            throw new InvalidRequestException(
+                    Message.of("deploy.no-jar").with("path", jar).with("error", e.getMessage()));
         }
     }
 
@@ -87,8 +89,8 @@ public record Release(String id, Path jar, List<String> stateful) {
     }
 
     private static InvalidRequestException notOurs(Path jar) {
-        return new InvalidRequestException(jar + " is no jar of Landfall's streaming job: it has no " + STATEFUL
-                + "; ./landfall build makes one in flink-job/target");
+        return new InvalidRequestException(
+                Message.of("deploy.other-jar").with("path", jar).with("entry", STATEFUL));
     }
 
     private static Optional<InputStream> open(JarFile file, String name) throws IOException {

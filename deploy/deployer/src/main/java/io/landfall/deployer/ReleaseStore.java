@@ -2,6 +2,7 @@ package io.landfall.deployer;
 
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,10 +65,13 @@ public final class ReleaseStore {
                 ? List.of(meant)
                 : ids.stream().filter(id -> id.startsWith(meant)).toList();
         if (meant.isEmpty() || fitting.size() != 1) {
-            throw new InvalidRequestException((fitting.isEmpty()
-                            ? "no release " + meant + " is kept"
-                            : "more than one release begins with " + meant)
-                    + "; there are " + String.join(", ", ids));
+            throw new InvalidRequestException(Message.of("common.choices")
+                    .with(
+                            "problem",
+                            fitting.isEmpty()
+                                    ? Message.of("deploy.unknown-release").with("release", meant)
+                                    : Message.of("deploy.ambiguous-release").with("release", meant))
+                    .with("choices", ids));
         }
         return fitting.get(0);
     }

@@ -3,6 +3,7 @@ package io.landfall.deployer;
 import io.landfall.contract.event.DeploymentVerb;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -82,7 +83,8 @@ final class WantedRelease {
         if (arguments.containsKey("savepoint")) {
             return now;
         }
-        throw new InvalidRequestException("no other release has run before " + now.release());
+        throw new InvalidRequestException(
+                Message.of("deploy.no-earlier-release").with("release", now.release()));
     }
 
     /** One that the deployer has written, by its path or the last name of it. */
@@ -92,6 +94,6 @@ final class WantedRelease {
                 .filter(path -> path.equals(meant) || path.endsWith("/" + meant))
                 .findFirst()
                 .orElseThrow(() -> new InvalidRequestException(
-                        "the deployer has written no savepoint '" + meant + "'; ./landfall deployments lists them"));
+                        Message.of("deploy.unknown-savepoint").with("savepoint", meant)));
     }
 }

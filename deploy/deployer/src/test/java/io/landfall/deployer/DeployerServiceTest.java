@@ -15,6 +15,7 @@ import io.landfall.contract.hdfs.JsonHttpClient;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import io.landfall.deployer.flink.FlinkRest;
 import io.landfall.deployer.flink.JobControl;
 import io.landfall.deployer.hdfs.FakeWebHdfs;
@@ -58,7 +59,7 @@ class DeployerServiceTest {
         hdfs = new FakeWebHdfs();
         Deployment first = Deployment.requested(
                         "first", DeploymentVerb.REDEPLOY, Deployment.DEPLOYER, RUNNING, RUNNING, Optional.empty(), NOW)
-                .to(DeploymentStep.KEPT, NOW, "");
+                .to(DeploymentStep.KEPT, NOW, Message.NONE);
         hdfs.put(Layout.DEPLOYMENTS + "/0000000001.json", Json.pretty(first));
         client = new DeployerKafkaClient(consumer, producer, Admin.create(Map.of("bootstrap.servers", "127.0.0.1:1")));
         consumer.updateBeginningOffsets(Map.of(COMMANDS, 0L));

@@ -65,7 +65,7 @@ class ProbeFileTest {
             assertThat(probe.look())
                     .isInstanceOfSatisfying(
                             ProbeFile.Outcome.Wrong.class,
-                            wrong -> assertThat(wrong.reason()).contains("came out FAILED"));
+                            wrong -> assertThat(wrong.reason().english()).contains("came out FAILED"));
         }
     }
 }
