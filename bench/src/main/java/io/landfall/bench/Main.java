@@ -22,6 +22,10 @@ public final class Main {
     }
 
     static int run(Home home, Terminal terminal, String... arguments) {
+        return line(home, terminal).execute(arguments);
+    }
+
+    static CommandLine line(Home home, Terminal terminal) {
         return new CommandLine(new BenchCommand(home, terminal))
                 .addSubcommand(new PublishCommand(home, terminal))
                 .addSubcommand(new ReportBenchmark(home, terminal))
@@ -29,7 +33,6 @@ public final class Main {
                 .addSubcommand(new TopicCommand(home, terminal))
                 .addSubcommand(new WindowsCommand(home, terminal))
                 .setExecutionExceptionHandler((failure, command, parsed) -> terminal.report(failure))
-                .setUsageHelpAutoWidth(true)
-                .execute(arguments);
+                .setUsageHelpAutoWidth(true);
     }
 }

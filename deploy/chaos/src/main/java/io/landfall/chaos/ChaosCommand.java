@@ -140,7 +140,7 @@ public final class ChaosCommand implements Callable<Integer> {
     @Option(names = "--keep", description = "Keep the data even if all is well.")
     private boolean keep;
 
-    private ChaosCommand(Home home, Map<String, String> environment, Terminal terminal) {
+    ChaosCommand(Home home, Map<String, String> environment, Terminal terminal) {
         this.home = home;
         this.environment = environment;
         this.terminal = terminal;

@@ -9,6 +9,7 @@ import io.landfall.local.system.LocalInstallation;
 import io.landfall.local.system.LocalSettings;
 import java.io.IOException;
 import java.util.Map;
+import picocli.CommandLine;
 
 /**
  * What the commands of the local run work with.
@@ -26,14 +27,18 @@ public record LocalContext(Home home, Map<String, String> environment, Terminal 
 
     /** Carries out one command of {@code ./landfall}. Returns its exit code. */
     public int run(String... arguments) {
+        return line().execute(arguments);
+    }
+
+    /** The launcher's verbs with their options. */
+    public CommandLine line() {
         return LandfallCommand.line(new CommandContext(terminal, () -> new LocalInstallation(system())))
                 .addSubcommand(new DemoCommand(this))
                 .addSubcommand(new UpCommand(this))
                 .addSubcommand(new DownCommand(this))
                 .addSubcommand(new LogsCommand(this))
                 .addSubcommand(new CleanCommand(this))
-                .addSubcommand(new RestoreLocallyCommand(this))
-                .execute(arguments);
+                .addSubcommand(new RestoreLocallyCommand(this));
     }
 
     /** The system that the settings describe, which are read now. */

@@ -4,7 +4,6 @@ import static io.landfall.local.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.hdfs.WebHdfs;
-import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.Release;
@@ -19,23 +18,19 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import java.util.zip.ZipOutputStream;
 import org.apache.flink.runtime.checkpoint.Checkpoints;
 import org.apache.flink.runtime.checkpoint.metadata.CheckpointMetadata;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,12 +38,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Savepoints of earlier releases, each with the HDFS that belonged to it, taken with files on their way:
- * {@code src/test/resources/savepoints/<release>.zip}. The job of now goes on from each. A new one is written by {@code
- * mvn -Dquick verify -pl deploy/local -am -Dit.test=OldSavepointIT -Dsavepoint.write=<release>}.
+ * {@code src/test/resources/savepoints/<release>.zip}. The job of now goes on from each. From 1.0 on, the
+ * fixture of each release contains a savepoint, which {@code ReleaseTrial} starts.
  */
 class OldSavepointIT {
     private static final Path SAVEPOINTS = Path.of("src/test/resources/savepoints");
-    private static final String DATASET = "climate-daily";
     private static final int FILES = 3;
     private static final int ROWS = 12_000;
 
@@ -63,20 +57,9 @@ class OldSavepointIT {
         }
     }
 
-    static List<Path> earlierSavepoints() throws IOException {
-        List<Path> all = savepoints();
-        return all.subList(0, all.size() - 1);
-    }
-
-    @Test
-    void theJobOfNowGoesOnFromTheLastOne() throws Exception {
-        List<Path> all = savepoints();
-        theJobOfNowGoesOnFrom(all.get(all.size() - 1));
-    }
-
     @Tag("long")
     @ParameterizedTest
-    @MethodSource("earlierSavepoints")
+    @MethodSource("savepoints")
     void theJobOfNowGoesOnFrom(Path savepoint) throws Exception {
         try (LocalCluster cluster = cluster()) {
             LandfallSystem system = up(cluster);
@@ -120,39 +103,6 @@ class OldSavepointIT {
         }
     }
 
-    static List<String> toWrite() {
-        String release = System.getProperty("savepoint.write", "");
-        return release.isEmpty() ? List.of() : List.of(release);
-    }
-
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("toWrite")
-    void writesOneOfTheReleaseOfNow(String release) throws Exception {
-        try (LocalCluster cluster = cluster()) {
-            LandfallSystem system = up(cluster);
-            JobControl job = system.job(System.out::println);
-            job.start(system.settings().home().jobJar());
-            Path inbox = Files.createDirectories(folder.resolve("var/inbox").resolve(DATASET));
-            for (int file = 1; file <= FILES; file++) {
-                Path part = inbox.resolve(".part" + file);
-                Files.writeString(part, made(file));
-                Files.move(part, inbox.resolve("made-" + file + ".csv"));
-            }
-            await(
-                    "a landed file",
-                    () -> system.webHdfs().list(Layout.QUEUE + "/" + DATASET).stream()
-                            .anyMatch(file -> file.name().matches("[0-9a-f].*\\.json")));
-            job.stop();
-            assertThat(sealed(cluster)).hasSizeLessThan(FILES);
-
-            Files.createDirectories(SAVEPOINTS);
-            try (OutputStream out = Files.newOutputStream(SAVEPOINTS.resolve(release + ".zip"));
-                    ZipOutputStream zip = new ZipOutputStream(out)) {
-                pack("", system.webHdfs(), zip);
-            }
-        }
-    }
-
     private LocalCluster cluster() throws IOException {
         return LocalCluster.in(
                 folder.resolve("var"),
@@ -170,44 +120,10 @@ class OldSavepointIT {
         return system;
     }
 
-    private static String made(int file) {
-        StringBuilder rows = new StringBuilder("location,date,precipitation,temp_max,temp_min,wind,weather\n");
-        for (int row = 0; row < ROWS; row++) {
-            rows.append("Place ").append((char) ('A' + file)).append(',');
-            rows.append(LocalDate.EPOCH.plusDays(row)).append(',');
-            rows.append(row % 90)
-                    .append(".5,")
-                    .append(row % 30)
-                    .append(".0,-3.5,")
-                    .append(row % 11);
-            rows.append(".0,").append(row % 2 == 0 ? "rain" : "sun").append('\n');
-        }
-        return rows.toString();
-    }
-
     private static List<FileStatus> sealed(LocalCluster cluster) throws IOException, InterruptedException {
         return cluster.status().files().stream()
                 .filter(file -> file.stage().equals("sealed"))
                 .toList();
-    }
-
-    private void pack(String path, WebHdfs hdfs, ZipOutputStream zip) throws IOException, InterruptedException {
-        for (WebHdfs.Entry entry : hdfs.list(path)) {
-            String child = path.isEmpty() ? entry.name() : path + "/" + entry.name();
-            if (child.equals(JobControl.CHECKPOINTS)) {
-                continue;
-            }
-            if (entry.folder()) {
-                pack(child, hdfs, zip);
-                continue;
-            }
-            Path copy = folder.resolve("copy");
-            hdfs.download(child, copy);
-            zip.putNextEntry(new ZipEntry(child));
-            Files.copy(copy, zip);
-            zip.closeEntry();
-            Files.delete(copy);
-        }
     }
 
     /** Puts everything back on HDFS; returns where the savepoint is. */
