@@ -34,10 +34,9 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <surefire.jvm.options />
-    <!-- Most tests end before the optimising compiler has paid for its own work. -->
-    <test.jit.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseParallelGC</test.jit.options>
-    <!-- For the processes that integration tests start: most of their work is their own start (decision 046). -->
-    <test.process.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.process.options>
+    <!-- Most work of tests, and of the processes that they start, is their own start (decision 046). Only Linux knows huge pages. -->
+    <test.process.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.process.options>
+    <test.jit.options>${test.process.options} -XX:+UseParallelGC</test.jit.options>
     <!-- Tests with this tag only run with -Plong. -->
     <excludedGroups>long</excludedGroups>
     <!-- A module sets it to false to get its runtime libraries in target/lib. -->

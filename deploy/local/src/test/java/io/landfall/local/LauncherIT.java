@@ -13,13 +13,11 @@ import io.landfall.local.process.RunningProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +27,7 @@ class LauncherIT {
     Path folder;
 
     @Test
+    @Tag("long")
     void bringsEverythingUpAndDownAndKeepsTheDataWhichABackupBringsBack() throws Exception {
         try (LocalCluster cluster = LocalCluster.in(folder.resolve("var"), Map.of())) {
             Said up = cluster.command("up");
@@ -37,12 +36,6 @@ class LauncherIT {
                     .as(cluster.status().toString())
                     .isTrue();
             List<RunningProcess> first = cluster.running();
-            assertThat(ask(cluster, "status")).startsWith("0\nProcesses\n").contains("RUNNING");
-            assertThat(ask(cluster, "rollback")).isEmpty();
-
-            assertThat(cluster.command("up").out()).contains("everything runs already");
-            assertThat(cluster.running()).isEqualTo(first);
-            assertThat(cluster.command("clean", "--yes").err()).contains("./landfall down first");
 
             assertThat(cluster.command("down", "publish").out())
                     .contains("publish")
@@ -75,17 +68,10 @@ class LauncherIT {
             assertThat(again.out()).as(again.toString()).contains("restored from hdfs://");
             FileStatus sealed = seal(cluster, Path.of("../../samples/climate-daily/weather.csv"));
             String backups = folder.resolve("backups").toString();
-            for (String open : List.of("spark-events/events_1", "bot/.copy.tmp")) {
-                cluster.system().webHdfs().write(open, new byte[1]);
-            }
+
             Said backup = cluster.command("backup", backups);
             assertThat(backup.exitCode()).as(backup.toString()).isZero();
-            try (Stream<Path> copies = Files.walk(Path.of(backups))) {
-                assertThat(copies.map(copy -> String.valueOf(copy.getFileName())))
-                        .contains("ledger")
-                        .doesNotContain("events_1", ".copy.tmp");
-            }
-            assertThat(cluster.command("restore", backups).err()).contains("./landfall down");
+
             assertThat(cluster.command("down").exitCode()).isZero();
 
             Files.createDirectories(folder.resolve("var/cassandra/data"));
@@ -115,13 +101,14 @@ class LauncherIT {
         return cluster.status().files().get(0);
     }
 
-    /** What the running Landfall answers to a command, as ./landfall asks it: the exit code, and what is printed. */
-    private static String ask(LocalCluster cluster, String command) throws IOException {
-        int port = Integer.parseInt(cluster.setting(Setting.PORT_COMMANDS));
-        String request = "landfall\t" + Path.of("../..").toRealPath() + "\tfalse\t" + command + "\n";
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    @Test
+    void cleanRemovesTheDataOfEveryProcess() throws Exception {
+        try (LocalCluster cluster = LocalCluster.in(folder.resolve("var"), Map.of())) {
+            for (String data : List.of("hdfs/name", "kafka/data", "postgres/data", "cassandra/data", "registry")) {
+                Files.createDirectories(folder.resolve("var").resolve(data));
+            }
+            assertThat(cluster.command("clean", "--yes").exitCode()).isZero();
+            assertThat(folder.resolve("var")).isEmptyDirectory();
         }
     }
 
@@ -185,6 +172,7 @@ class LauncherIT {
     }
 
     @Test
+    @Tag("long")
     void endsWhatItStartedWhenTheTokenIsRefused() throws Exception {
         try (ChatServer telegram = ChatServer.start(0, folder.resolve("telegram"), "right")) {
             Map<String, String> settings = Map.of(

@@ -85,6 +85,11 @@ public final class LocalCluster implements AutoCloseable {
         return environment.getOrDefault(setting.variable(), setting.defaultValue());
     }
 
+    /** Gives a setting its default, for processes that start from now on. */
+    public void unset(Setting setting) {
+        environment.remove(setting.variable());
+    }
+
     /** Kills a process at once, as an accident would. */
     public void kill(String name) throws IOException, InterruptedException {
         RunningProcess process = system().table().find(name).orElseThrow();

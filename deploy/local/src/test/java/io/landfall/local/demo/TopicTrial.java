@@ -90,6 +90,8 @@ final class TopicTrial {
                 .body();
         assertThat(newest).contains("0/" + (ROUNDS * each - 1), "no JSON");
         hideNames(folder);
+        decodeLater(folder);
+        assertThat(cluster.command("down", "registry").exitCode()).isZero();
         replaceTopic(folder, ROUNDS * each);
     }
 
@@ -111,7 +113,7 @@ final class TopicTrial {
         WebHdfs hdfs = cluster.system().webHdfs();
         await(
                 "the note about the new topic",
-                () -> hdfs.find(Layout.UNCOLLECTED + "/trades").orElse("").contains("was made anew"));
+                () -> hdfs.find(Layout.UNCOLLECTED + "/trades.json").orElse("").contains("collect.topic-replaced"));
     }
 
     /** An answer with many people is one message, and their names are not in its rows. */
@@ -147,5 +149,45 @@ final class TopicTrial {
                                 + " || count(*) FILTER (WHERE last_name ~ '^.\\.$' AND email = '…@example.com'"
                                 + " AND phone ~ '^\\*+\\d{3}$') FROM users")
                         .contains("300 " + germans + " 300"));
+    }
+
+    /** A message comes before the registry has its schema, which will be the second one there. */
+    private void decodeLater(Path folder) throws Exception {
+        String registry = "http://127.0.0.1:" + cluster.setting(Setting.PORT_REGISTRY) + "/apis/ccompat/v7";
+        Path contract = Files.writeString(folder.resolve("counts.odcs.yaml"), """
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: counts
+                version: 1.0.0
+                status: active
+                servers:
+                  - server: counter
+                    type: kafka
+                    host: landfall
+                    customProperties:
+                      - {property: landfall.topic, value: counts}
+                      - {property: landfall.closes, value: 1s}
+                      - {property: landfall.registry, value: '%s'}
+                schema: [{name: rows, properties: [{name: n, logicalType: integer}]}]
+                customProperties: [{property: landfall.format, value: json-lines}]
+                """.formatted(registry));
+        Path early = Files.write(folder.resolve("early.bin"), new byte[] {0, 0, 0, 0, 2, 2 * 21});
+        assertThat(cluster.command("send", "counts", early.toString()).exitCode())
+                .isZero();
+        assertThat(cluster.command("apply", contract.toString()).exitCode()).isZero();
+        await(
+                "its rejection",
+                () -> question.ask("SELECT * FROM rejects WHERE dataset = 'counts'")
+                        .contains("the registry has no schema 2"));
+
+        Path schema = Files.writeString(folder.resolve("count.avsc"), """
+                {"type": "record", "name": "Count", "fields": [{"name": "n", "type": "long"}]}""");
+        Path next = Files.writeString(folder.resolve("next.jsonl"), "{\"n\":100}\n");
+        Said sent = cluster.command(
+                "send", "counts", next.toString(), "--schema", schema.toString(), "--registry", registry);
+        assertThat(sent.exitCode()).as(sent.toString()).isZero();
+        Said again = cluster.command("reprocess", "counts", "--file", "topic:counts/0/0-0");
+        assertThat(again.exitCode()).as(again.toString()).isZero();
+        await("both rows", () -> question.ask("SELECT n FROM counts ORDER BY n").equals("n\n21\n100\n"));
     }
 }

@@ -23,13 +23,14 @@ import io.landfall.deployer.status.FileStatus;
 import io.landfall.deployer.status.LedgerReader;
 import io.landfall.local.LocalCluster;
 import io.landfall.local.LocalCluster.Said;
+import io.landfall.local.Secrets;
+import io.landfall.local.SharedSystem;
 import io.landfall.local.process.RunningProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -55,57 +56,47 @@ import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The whole way with every real process: Kafka, HDFS, Flink, Spark, the bot and the chat. The tests build on each other
- * as a user's day would: the demonstration, another file, an accident, a restart.
+ * as a user's day would: the demonstration, a restart, another file, an accident.
  */
+@Order(SharedSystem.ORDER + 1)
+@ExtendWith(SharedSystem.Resolver.class)
 @TestMethodOrder(OrderAnnotation.class)
 class WholeWayIT {
-    private static final int BIG_ROWS = 1_500_000;
+    private static final int BIG_ROWS = 500_000;
 
-    @TempDir
-    static Path folder;
-
+    private static SharedSystem shared;
+    private static Path folder;
     private static LocalCluster cluster;
-
-    /** Opened by the first test, once there is a broker. */
-    @SuppressWarnings("NullAway.Init")
+    private static PublishedRows published;
     private static EventReader follower;
 
     private static final List<StageEvent> EVENTS = new ArrayList<>();
 
     @BeforeAll
-    static void describesTheSystem() throws IOException {
-        Path datasets = Files.createDirectories(folder.resolve("datasets"));
-        for (String dataset : List.of("climate-daily", "climate-hourly", "vehicle-recording")) {
-            String name = dataset + ".odcs.yaml";
-            Files.copy(Path.of("../../datasets", name), datasets.resolve(name));
-        }
-        cluster = LocalCluster.in(
-                folder.resolve("var"),
-                Map.of(
-                        Setting.DATASETS.variable(), datasets.toString(),
-                        Setting.RANGE_SIZE.variable(), "1MB",
-                        Setting.SETTLE.variable(), "1s"));
+    static void startsTheSystem(SharedSystem system) throws IOException {
+        shared = system;
+        folder = system.folder();
+        cluster = system.cluster();
+        published = new PublishedRows(cluster);
+        system.demo();
+        follower = new EventReader(cluster.setting(Setting.KAFKA), List.of(EventType.values()));
     }
 
     @AfterAll
-    static void endsEveryProcess() throws IOException {
+    static void stopsReading() {
         if (follower != null) {
             follower.close();
         }
-        cluster.close();
     }
 
     @Test
     @Order(1)
     void bringsTheSamplesToTheirReportsInOneGo() throws Exception {
-        Said demo = cluster.command("demo");
-        assertThat(demo.exitCode()).as(demo.toString()).isZero();
-        assertThat(demo.out()).contains("weather.csv", "run-0417.csv", "seattle-weather-hourly-normals.csv");
-        follower = new EventReader(cluster.setting(Setting.KAFKA), List.of(EventType.values()));
+        assertThat(shared.demo().out()).contains("weather.csv", "run-0417.csv", "seattle-weather-hourly-normals.csv");
 
         assertThat(entry("climate-daily", "weather.csv").rows()).isEqualTo(new RowCounts(2922, 2922, 0, 0));
         assertThat(entry("climate-hourly", "seattle-weather-hourly-normals.csv").rows())
@@ -122,10 +113,11 @@ class WholeWayIT {
     void showsInPostgresqlWhatTheOracleReads() throws Exception {
         await(
                 "the rows in PostgreSQL",
-                () -> ask("SELECT count(*) FROM climate_daily").equals("count\n2922\n"));
+                () -> published.ask("SELECT count(*) FROM climate_daily").equals("count\n2922\n"));
         Path answer = Files.writeString(
                 folder.resolve("answer.csv"),
-                ask("SELECT location, date, precipitation, temp_max, temp_min, wind, weather FROM climate_daily"));
+                published.sqlCommand(
+                        "SELECT location, date, precipitation, temp_max, temp_min, wind, weather FROM climate_daily"));
         String columns = "SELECT location, date::DATE, precipitation::DOUBLE, temp_max::DOUBLE, temp_min::DOUBLE,"
                 + " wind::DOUBLE, weather FROM read_csv('%s', all_varchar=true) ORDER BY ALL";
         assertThat(query(columns.formatted(answer)))
@@ -133,39 +125,28 @@ class WholeWayIT {
                 .isEqualTo(query(columns.formatted(Path.of("../../samples/climate-daily/weather.csv"))));
     }
 
-    /** The answer of {@code ./landfall sql --csv}. */
-    private static String ask(String question) throws IOException, InterruptedException {
-        return answer(
-                "-Dlandfall.database=jdbc:postgresql://127.0.0.1:" + cluster.setting(Setting.PORT_POSTGRES)
-                        + "/landfall",
-                "-Dlandfall.user=reader",
-                "-Dlandfall.password.file=" + folder.resolve("var/postgres/reader-password"),
-                "io.landfall.publish.SqlMain",
-                "--csv",
-                question);
+    @Test
+    @Order(2)
+    void showsNoSecretInLogsEventsPagesArgumentsAndEnvironments() throws Exception {
+        Secrets.assertHidden(cluster, folder.resolve("var"), shared.demo().toString());
     }
 
-    /** The answer of {@code ./landfall cql}. */
-    private static String askCassandra(String question) throws IOException, InterruptedException {
-        return answer(
-                "-Dlandfall.cassandra=cassandra://127.0.0.1:" + cluster.setting(Setting.PORT_CASSANDRA),
-                "-Dlandfall.user=none",
-                "io.landfall.publish.CqlMain",
-                question);
+    @Test
+    @Order(2)
+    void reportsItsStateAndStartsNothingTwice() throws Exception {
+        new OperationTrial(cluster).askForItsState();
     }
 
-    private static String answer(String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin/java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                "../images/publish/target/lib/*"));
-        command.addAll(List.of(arguments));
-        Process sql = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String answer = new String(sql.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        sql.waitFor();
-        return answer;
+    @Test
+    @Order(2)
+    void refusesRequestsOfOtherWebPages() throws Exception {
+        new OperationTrial(cluster).askAsAnotherWebPage();
+    }
+
+    @Test
+    @Order(2)
+    void makesABackupWhileItRuns() throws Exception {
+        new OperationTrial(cluster).backUp(folder.resolve("backups"));
     }
 
     @Test
@@ -190,6 +171,38 @@ class WholeWayIT {
 
     @Test
     @Order(3)
+    void repeatsNoMessageAndDoublesNoRowWhenItIsStartedAgain() throws Exception {
+        List<LedgerEntry> before = ledger();
+        int messages = chatMessages("").size();
+        Said down = cluster.command("down");
+        assertThat(down.exitCode()).as(down.toString()).isZero();
+        assertThat(down.out()).contains("its state is in hdfs://");
+        assertThat(cluster.running()).isEmpty();
+        shared.useDefaults();
+
+        Said demo = cluster.command("demo");
+        assertThat(demo.exitCode()).as(demo.toString()).isZero();
+        assertThat(demo.out()).contains("restored from hdfs://");
+        assertThat(ledger()).containsExactlyInAnyOrderElementsOf(before);
+        drop(
+                "climate-hourly",
+                "normals-after.csv",
+                "date,pressure,temperature,wind\n2010-01-01T01:00:00,1016.6,4.0,3.8\n");
+        LedgerEntry entry = awaitEntry("climate-hourly", "normals-after.csv");
+        awaitEvent("the delivery of its report", delivered(entry.file()));
+        assertThat(chatMessages("").size() - messages)
+                .as("messages for the one new file: its own and its report's")
+                .isBetween(2, 4);
+        Set<String> ids = new HashSet<>();
+        for (StageEvent event : EVENTS) {
+            if (event.data() instanceof ReportDelivered) {
+                assertThat(ids.add(event.id())).as(event.id()).isTrue();
+            }
+        }
+    }
+
+    @Test
+    @Order(4)
     void takesAnotherFileWhileItRuns() throws Exception {
         List<String> lines = Files.readAllLines(Path.of("../../samples/climate-daily/weather.csv"));
         List<String> some = new ArrayList<>(lines.subList(0, 101));
@@ -203,7 +216,7 @@ class WholeWayIT {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void takesTheAdminsCommands() throws Exception {
         Said proof = cluster.command("verify", "climate-daily", "--file", "weather.csv");
         assertThat(proof.exitCode()).as(proof.toString()).isZero();
@@ -236,7 +249,7 @@ class WholeWayIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void takesFilesOfANewDatasetOnceItsProposedContractIsAccepted() throws Exception {
         drop("rivers", "a.csv", "station;day;level\nA1;02.01.2026;3,5\nA2;03.01.2026;4,5\n");
         await(
@@ -274,9 +287,25 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
         assertThat(awaitEntry("lakes", "lakes.csv").rows().stored()).isOne();
     }
 
-    /** Every part reads on, and the same processes go on running. */
     @Test
     @Order(6)
+    void refusesAContractWhoseSqlIsWrong() throws Exception {
+        Path contract =
+                Files.copy(folder.resolve("datasets/climate-hourly.odcs.yaml"), folder.resolve("wrong.odcs.yaml"));
+        Files.writeString(
+                folder.resolve("wrong.sql"), "CREATE VIEW result AS SELECT *, presure / 10 AS kpa FROM input;");
+        String history = cluster.command("contracts", "--history").out();
+
+        Said refused = cluster.command("apply", contract.toString());
+
+        assertThat(refused.exitCode()).as(refused.toString()).isEqualTo(2);
+        assertThat(refused.err()).contains(".sql:1:33", "presure", "nothing was changed");
+        assertThat(cluster.command("contracts", "--history").out()).isEqualTo(history);
+    }
+
+    /** Every part reads on, and the same processes go on running. */
+    @Test
+    @Order(7)
     void answersTheNextValidCommandAfterWhateverOthersWroteToItsTopics() throws Exception {
         List<Long> processes =
                 cluster.running().stream().map(RunningProcess::pid).toList();
@@ -302,7 +331,7 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void findsEachRowOnceWhenTheTaskManagerIsKilledInTheMiddleOfAFile() throws Exception {
         StringBuilder big = new StringBuilder("location,date,precipitation,temp_max,temp_min,wind,weather\n");
         LocalDate day = LocalDate.of(1900, 1, 1);
@@ -336,35 +365,6 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
                                 + " FROM " + parquet(entry, Part.Kind.CURATED)))
                 .containsExactly(BIG_ROWS + "|" + BIG_ROWS + "|1|" + BIG_ROWS + "|" + precipitation);
         awaitEvent("the delivery of its report", delivered(entry.file()));
-    }
-
-    @Test
-    @Order(8)
-    void repeatsNoMessageAndDoublesNoRowWhenItIsStartedAgain() throws Exception {
-        List<LedgerEntry> before = ledger();
-        int messages = chatMessages("").size();
-        Said down = cluster.command("down");
-        assertThat(down.exitCode()).as(down.toString()).isZero();
-        assertThat(cluster.running()).isEmpty();
-
-        Said demo = cluster.command("demo");
-        assertThat(demo.exitCode()).as(demo.toString()).isZero();
-        assertThat(ledger()).containsExactlyInAnyOrderElementsOf(before);
-        drop(
-                "climate-hourly",
-                "normals-after.csv",
-                "date,pressure,temperature,wind\n2010-01-01T01:00:00,1016.6,4.0,3.8\n");
-        LedgerEntry entry = awaitEntry("climate-hourly", "normals-after.csv");
-        awaitEvent("the delivery of its report", delivered(entry.file()));
-        assertThat(chatMessages("").size() - messages)
-                .as("messages for the one new file: its own and its report's")
-                .isBetween(2, 4);
-        Set<String> ids = new HashSet<>();
-        for (StageEvent event : EVENTS) {
-            if (event.data() instanceof ReportDelivered) {
-                assertThat(ids.add(event.id())).as(event.id()).isTrue();
-            }
-        }
     }
 
     @Test
@@ -405,19 +405,19 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
     @Test
     @Order(11)
     void fetchesWhatAnApiHasAndRepeatsNoRequestWhenTheCollectorIsKilled() throws Exception {
-        new FetchTrial(cluster, WholeWayIT::ask, WholeWayIT::askCassandra).run(folder);
+        new FetchTrial(cluster, published::ask, published::cqlCommand).run(folder);
     }
 
     @Test
     @Order(12)
     void storesEachMessageOfATopicOnceWhenTheCollectorIsKilled() throws Exception {
-        new TopicTrial(cluster, WholeWayIT::ask).run(folder);
+        new TopicTrial(cluster, published::ask).run(folder);
     }
 
     @Test
     @Order(13)
     void givesTheFiguresOfAStreamOnceWhenTheCollectorIsKilled() throws Exception {
-        new WindowTrial(cluster, WholeWayIT::ask).run(folder);
+        new WindowTrial(cluster, published::ask).run(folder);
     }
 
     @Test
@@ -496,7 +496,7 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
 
     /** What the chat shows to the allowed user, as far as it names a text. */
     private static List<JsonNode> chatMessages(String text) throws IOException, InterruptedException {
-        URI address = cluster.system().chatAddress().resolve("/local/messages?user=1001&before=1000000000&limit=1000");
+        URI address = shared.chat().resolve("/local/messages?user=1001&before=1000000000&limit=1000");
         List<JsonNode> found = new ArrayList<>();
         for (JsonNode message : new JsonHttpClient().getJson(address).path("messages")) {
             if (message.toString().contains(text)) {

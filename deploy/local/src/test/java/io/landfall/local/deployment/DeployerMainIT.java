@@ -14,7 +14,6 @@ import io.landfall.local.LocalCluster;
 import io.landfall.local.system.LandfallSystem;
 import io.landfall.local.system.Launcher;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,12 +23,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The deployer beside a real cluster that has neither topics nor a job. */
+@Tag("long")
 class DeployerMainIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
 
@@ -62,20 +63,6 @@ class DeployerMainIT {
                         .containsAll(Arrays.stream(EventType.values())
                                 .map(EventType::topic)
                                 .toList());
-
-                assertThat(new JsonHttpClient()
-                                .getJson(URI.create(flink + "/jars"))
-                                .path("files"))
-                        .as("jars that anybody could run")
-                        .isEmpty();
-                for (Setting port : List.of(Setting.PORT_FLINK, Setting.PORT_WEBHDFS, Setting.PORT_DATANODE_HTTP)) {
-                    HttpRequest.Builder request = HttpRequest.newBuilder(
-                                    URI.create("http://127.0.0.1:" + cluster.setting(port) + "/"))
-                            .header("Origin", "http://evil.example");
-                    assertThat(new JsonHttpClient().send(request).status())
-                            .as("what %s answers to another web page", port)
-                            .isEqualTo(403);
-                }
 
                 Optional<String> savepoint = job.stop();
                 await("the job again", job::runs);

@@ -6,11 +6,9 @@ import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.landfall.chat.ChatServer;
 import io.landfall.contract.settings.Setting;
 import io.landfall.local.LocalCluster;
-import io.landfall.local.LocalCluster.Said;
-import io.landfall.local.Secrets;
+import io.landfall.local.SharedSystem;
 import io.landfall.local.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,21 +16,24 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Every query of every board and of every alert, asked of a real Prometheus that watched a real Landfall from its start:
  * the local run, with a ZooKeeper and a node exporter beside it, which only the swarm has.
  */
+@Order(SharedSystem.ORDER)
+@ExtendWith(SharedSystem.Resolver.class)
 class MonitoringIT {
     private static final Path MONITORING = Path.of("../monitoring");
     private static final Path IMAGES = Path.of("../images");
-    private static final String CONTRACT = "vehicle-recording.odcs.yaml";
+
     private static final Path PROMETHEUS = Path.of("/usr/bin/prometheus");
     private static final Path PROMTOOL = Path.of("/usr/bin/promtool");
     private static final Path NODE_EXPORTER = Path.of("/usr/bin/prometheus-node-exporter");
@@ -45,26 +46,19 @@ class MonitoringIT {
     static Path folder;
 
     private static final List<Process> BESIDE = new ArrayList<>();
-    private static ChatServer chat;
+
     private static LocalCluster cluster;
-    private static Said demo;
+
     private static PrometheusQueries prometheus;
 
     @BeforeAll
-    static void watchesALandfallFromItsStart() throws Exception {
+    static void watchesALandfallFromItsStart(SharedSystem shared) throws Exception {
         for (Path program : List.of(PROMETHEUS, PROMTOOL, NODE_EXPORTER)) {
             if (!Files.isExecutable(program)) {
                 missing(program);
             }
         }
-        chat = ChatServer.start(0, folder.resolve("chat"), Secrets.TOKEN);
-        Map<String, String> settings = new TreeMap<>(Secrets.settings(chat.address()));
-        settings.put(Setting.METRICS.variable(), "on");
-        Path datasets = Files.createDirectories(folder.resolve("datasets"));
-        Files.copy(Path.of("../../datasets", CONTRACT), datasets.resolve(CONTRACT));
-        settings.put(Setting.DATASETS.variable(), datasets.toString());
-        settings.put(Setting.SETTLE.variable(), "1s");
-        cluster = LocalCluster.in(folder.resolve("var"), settings);
+        cluster = shared.cluster();
         int port;
         int node;
         int zookeeper;
@@ -85,19 +79,12 @@ class MonitoringIT {
                 "--web.listen-address=127.0.0.1:" + port);
         prometheus = new PrometheusQueries(port);
         await("Prometheus", prometheus::isReady);
-        demo = cluster.command("demo");
-        assertThat(demo.exitCode()).as(demo.toString()).isZero();
+        shared.demo();
     }
 
     @AfterAll
-    static void endsEveryProcess() throws IOException {
+    static void endsWhatWatched() {
         BESIDE.forEach(Process::destroyForcibly);
-        if (cluster != null) {
-            cluster.close();
-        }
-        if (chat != null) {
-            chat.close();
-        }
     }
 
     @SuppressWarnings("SystemOut") // A skipped test must be visible.
@@ -108,11 +95,6 @@ class MonitoringIT {
         }
         System.out.println("SKIPPED: boards and alerts were not asked, for " + what);
         abort(what);
-    }
-
-    @Test
-    void showsNoSecretInLogsEventsPagesArgumentsAndEnvironments() throws Exception {
-        Secrets.assertHidden(cluster, folder.resolve("var"), demo.out() + demo.err());
     }
 
     @Test
@@ -159,7 +141,7 @@ class MonitoringIT {
         awaitValue(rows.formatted("read"), 3000);
         awaitValue(rows.formatted("stored"), 2990);
         awaitValue(rows.formatted("quarantined"), 10);
-        awaitValue("sum(flink_taskmanager_job_task_operator_user_landfall_dataset_stage_files{stage=\"sealed\"})", 1);
+        awaitValue("sum(flink_taskmanager_job_task_operator_user_landfall_dataset_stage_files{stage=\"sealed\"})", 3);
     }
 
     private static void awaitValue(String query, double value) throws Exception {
