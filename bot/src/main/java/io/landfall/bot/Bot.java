@@ -159,10 +159,7 @@ final class Bot implements AutoCloseable {
                 new AgainButton(files, pending, messages),
                 new AcceptButton(pending, messages),
                 new PersonButton(persons, records, messages)));
-        commands.stream()
-                .filter(ButtonAction.class::isInstance)
-                .map(ButtonAction.class::cast)
-                .forEach(buttons::add);
+        buttons.addAll(withButtons(commands));
         PageChanges changes = new PageChanges(clock);
         WebCommands webCommands = new WebCommands(database, events, records, clock);
         WebHdfsFiles hdfs = WebHdfsFiles.at(settings.webHdfs(), settings.hdfs());
@@ -198,6 +195,13 @@ final class Bot implements AutoCloseable {
         this.takeEvents = new TakeEvents(database, lastSeen, reactions, clock);
         Commands words = new Commands(commands, buttons, sentFiles, messages, records, () -> name);
         this.answerUpdates = new AnswerUpdates(database, persons, records, words, messages, chats, clock);
+    }
+
+    private static List<ButtonAction> withButtons(List<BotCommand> commands) {
+        return commands.stream()
+                .filter(ButtonAction.class::isInstance)
+                .map(ButtonAction.class::cast)
+                .toList();
     }
 
     /** Takes what Telegram brings. */

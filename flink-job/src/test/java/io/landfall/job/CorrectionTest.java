@@ -171,7 +171,11 @@ class CorrectionTest {
         RunningJob.await("the proof", () -> !answers("verify").isEmpty());
         assertThat(answers("verify")).allMatch(answer -> answer.contains("holds from the raw copy to the footers"));
 
-        // A second correction adds to the first; both can be undone.
+        correctAgainAndUndo(first, before);
+    }
+
+    /** A second correction adds to the first; both can be undone. */
+    private void correctAgainAndUndo(LedgerEntry first, List<String> before) throws Exception {
         Written left = export("wells", "куст 2026.csv", "left");
         assertThat(left.rows()).isEqualTo(100);
         String csv = Files.readString(left.csv()).replace("-1,Куст", "7,Куст").replace(',', '\t');

@@ -6,6 +6,7 @@ import io.landfall.bot.upload.InboxFolder;
 import io.landfall.contract.event.EventData.FileArrived;
 import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -54,7 +55,10 @@ public final class WaitingFiles {
                                     transaction -> files.generations(transaction, FileRef.idOf(path[0], path[1])))
                             .isEmpty();
         }
-        return state.waitsFor().filter(FileArrived.DATA_FILE::equals).isPresent()
+        return state.waitsFor()
+                        .map(Message::english)
+                        .filter(FileArrived.DATA_FILE::equals)
+                        .isPresent()
                 && database
                         .inTransaction(transaction -> files.arrivedNames(
                                 transaction,

@@ -50,8 +50,7 @@ final class AwaitedResults {
 
     /** Whether a result can be expected without sending its command again. */
     synchronized boolean isUnderway(CompletableFuture<CommandResult> result) {
-        return sent.values().stream()
-                .anyMatch(each -> each.result().equals(result) && !isOlder(each, PRESUMED_LOST_AFTER));
+        return sent.values().stream().anyMatch(each -> each.result() == result && !isOlder(each, PRESUMED_LOST_AFTER));
     }
 
     synchronized void complete(CommandResult result) {
@@ -62,7 +61,7 @@ final class AwaitedResults {
     }
 
     synchronized void forget(CompletableFuture<CommandResult> result) {
-        sent.values().removeIf(each -> each.result().equals(result));
+        sent.values().removeIf(each -> each.result() == result);
     }
 
     private void removeExpired() {

@@ -175,7 +175,7 @@ class FileTextTest {
                 .reduce(FileState.of(FILE), FileState::apply, (one, other) -> other)
                 .beside(withdrawn);
 
-        assertThat(FileText.of(state, "climate-daily", Duration.ofHours(168), Texts.in("en"))
+        assertThat(FileText.of(state, "climate-daily", Duration.ofDays(7), Texts.in("en"))
                         .html())
                 .isEqualTo("""
                         🚫 <code>weather.csv</code>
@@ -205,7 +205,7 @@ class FileTextTest {
         FileState waiting = FileState.of(fresh)
                 .apply(TestEvents.waiting(fresh, 1, EventData.FileArrived.PROPOSED + "rivers' takes it"));
 
-        assertThat(FileText.of(waiting, "climate-daily", Duration.ofHours(168), Texts.in("en"))
+        assertThat(FileText.of(waiting, "climate-daily", Duration.ofDays(7), Texts.in("en"))
                         .buttons())
                 .containsExactly(List.of(new Button("Accept the contract", "accept:rivers")));
     }
@@ -329,6 +329,6 @@ class FileTextTest {
         for (StageEvent event : events) {
             state = state.apply(event);
         }
-        return FileText.of(state, "climate-daily", Duration.ofHours(168), Texts.in("en"));
+        return FileText.of(state, "climate-daily", Duration.ofDays(7), Texts.in("en"));
     }
 }

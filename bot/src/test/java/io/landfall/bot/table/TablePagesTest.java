@@ -12,6 +12,7 @@ import io.landfall.bot.web.WebFeature;
 import io.landfall.bot.web.WebServer;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -146,7 +147,7 @@ class TablePagesTest {
     }
 
     private static Socket ask(String path, String question) throws IOException {
-        Socket client = new Socket("127.0.0.1", server.port());
+        Socket client = new Socket(InetAddress.getLoopbackAddress(), server.port());
         String request = "GET " + path + "?question=" + URLEncoder.encode(question, StandardCharsets.UTF_8)
                 + " HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n";
         client.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));

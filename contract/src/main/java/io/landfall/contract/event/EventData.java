@@ -19,7 +19,8 @@ import java.util.Optional;
 
 /**
  * The data of events, with one record per event type. The JSON Schemas are in {@code schema/event/<type>.json}. A text
- * for people is English; {@code coded} beside it is the same as a {@link Message}, for readers in any language.
+ * for people is English; {@code coded} beside it is the same as a {@link Message}, for readers in any language. Constructors
+ * take either of them, and shorten what is too long for an event.
  */
 public sealed interface EventData {
 
@@ -54,18 +55,15 @@ public sealed interface EventData {
             return waitingFor.filter(DATA_FILE::equals).isPresent();
         }
 
-        /** Shortens the text. */
         public FileArrived {
             waitingFor = waitingFor.map(UntrustedText::message);
             coded = coded.beside(waitingFor.orElse(""));
         }
 
-        /** Takes the English text from the message. */
         public FileArrived(FileRef file, long bytes, Instant modified, ArrivalState state, Message waitingFor) {
             this(file, bytes, modified, state, waitingFor.ifAny().map(Message::english), waitingFor);
         }
 
-        /** For programs that write text without codes. */
         public FileArrived(
                 FileRef file, long bytes, Instant modified, ArrivalState state, Optional<String> waitingFor) {
             this(file, bytes, modified, state, waitingFor, Message.NONE);
@@ -122,7 +120,6 @@ public sealed interface EventData {
             List<Message> codedNotes)
             implements EventData {
 
-        /** Shortens what is too long for an event. */
         public FileValidated {
             rejectsByRule = EventLimits.rules(rejectsByRule);
             firstRejects = EventLimits.first(firstRejects);
@@ -130,7 +127,6 @@ public sealed interface EventData {
             notes = EventLimits.notes(notes, codedNotes.size());
         }
 
-        /** For programs that write text without codes. */
         public FileValidated(
                 FileRef file,
                 RowCounts rows,
@@ -148,7 +144,6 @@ public sealed interface EventData {
      */
     record FilePreprocessed(FileRef file, long rowsStored, long rowsSkipped, List<String> steps) implements EventData {
 
-        /** Shortens what is too long for an event. */
         public FilePreprocessed {
             steps = EventLimits.notes(steps, EventLimits.NOTES);
         }
@@ -170,7 +165,6 @@ public sealed interface EventData {
             List<String> quarantine)
             implements EventData {
 
-        /** Leaves out what is too much for an event. */
         public FileSealed {
             curated = EventLimits.paths(curated);
             quarantine = EventLimits.paths(quarantine);
@@ -186,18 +180,15 @@ public sealed interface EventData {
      */
     record FileFailed(FileRef file, String stage, String reason, String message, Message coded) implements EventData {
 
-        /** Shortens the text. */
         public FileFailed {
             message = UntrustedText.message(message);
             coded = coded.beside(message);
         }
 
-        /** Takes the English text from the message. */
         public FileFailed(FileRef file, String stage, String reason, Message message) {
             this(file, stage, reason, message.english(), message);
         }
 
-        /** For programs that write text without codes. */
         public FileFailed(FileRef file, String stage, String reason, String message) {
             this(file, stage, reason, message, Message.NONE);
         }
@@ -211,18 +202,15 @@ public sealed interface EventData {
      */
     record FileCleared(FileRef file, String action, String detail, Message coded) implements EventData {
 
-        /** Shortens the text. */
         public FileCleared {
             detail = UntrustedText.message(detail);
             coded = coded.beside(detail);
         }
 
-        /** Takes the English text from the message. */
         public FileCleared(FileRef file, String action, Message detail) {
             this(file, action, detail.english(), detail);
         }
 
-        /** For programs that write text without codes. */
         public FileCleared(FileRef file, String action, String detail) {
             this(file, action, detail, Message.NONE);
         }
@@ -242,13 +230,11 @@ public sealed interface EventData {
             List<Message> codedNotes)
             implements EventData {
 
-        /** Shortens what is too long for an event. */
         public FileCorrected {
             codedNotes = EventLimits.codedNotes(codedNotes, notes);
             notes = EventLimits.notes(notes, codedNotes.size());
         }
 
-        /** For programs that write text without codes. */
         public FileCorrected(FileRef file, List<String> notes) {
             this(file, notes, List.of());
         }
@@ -263,18 +249,15 @@ public sealed interface EventData {
      */
     record FileWithdrawn(FileRef file, String reason, Instant arrivedAt, Message coded) implements EventData {
 
-        /** Shortens the text. */
         public FileWithdrawn {
             reason = UntrustedText.message(reason);
             coded = coded.beside(reason);
         }
 
-        /** Takes the English text from the message. */
         public FileWithdrawn(FileRef file, Message reason, Instant arrivedAt) {
             this(file, reason.english(), arrivedAt, reason);
         }
 
-        /** For programs that write text without codes. */
         public FileWithdrawn(FileRef file, String reason, Instant arrivedAt) {
             this(file, reason, arrivedAt, Message.NONE);
         }
@@ -289,18 +272,15 @@ public sealed interface EventData {
      */
     record MountChanged(String path, MountState state, String detail, Message coded) implements EventData {
 
-        /** Shortens the text. */
         public MountChanged {
             detail = UntrustedText.message(detail);
             coded = coded.beside(detail);
         }
 
-        /** Takes the English text from the message. */
         public MountChanged(String path, MountState state, Message detail) {
             this(path, state, detail.english(), detail);
         }
 
-        /** For programs that write text without codes. */
         public MountChanged(String path, MountState state, String detail) {
             this(path, state, detail, Message.NONE);
         }
@@ -327,18 +307,15 @@ public sealed interface EventData {
      */
     record ServiceChanged(String service, ServiceState state, String detail, Message coded) implements EventData {
 
-        /** Shortens the text. */
         public ServiceChanged {
             detail = UntrustedText.message(detail);
             coded = coded.beside(detail);
         }
 
-        /** Takes the English text from the message. */
         public ServiceChanged(String service, ServiceState state, Message detail) {
             this(service, state, detail.english(), detail);
         }
 
-        /** For programs that write text without codes. */
         public ServiceChanged(String service, ServiceState state, String detail) {
             this(service, state, detail, Message.NONE);
         }
@@ -369,7 +346,6 @@ public sealed interface EventData {
     record DatasetsChanged(int contracts, List<Dataset> datasets) implements EventData {
         private static final int MOST = 500;
 
-        /** Leaves out what is too much for an event. */
         public DatasetsChanged {
             datasets = List.copyOf(datasets.subList(0, Math.min(MOST, datasets.size())));
         }
@@ -453,19 +429,16 @@ public sealed interface EventData {
             Message coded)
             implements EventData {
 
-        /** Shortens the text. */
         public ReportFailed {
             message = UntrustedText.message(message);
             coded = coded.beside(message);
         }
 
-        /** Takes the English text from the message. */
         public ReportFailed(
                 String reportId, String dataset, Optional<FileRef> file, Message message, Optional<String> commandId) {
             this(reportId, dataset, file, message.english(), commandId, message);
         }
 
-        /** For programs that write text without codes. */
         public ReportFailed(
                 String reportId, String dataset, Optional<FileRef> file, String message, Optional<String> commandId) {
             this(reportId, dataset, file, message, commandId, Message.NONE);
@@ -509,19 +482,16 @@ public sealed interface EventData {
             Message coded)
             implements EventData {
 
-        /** Shortens the text. */
         public CommandResult {
             message = UntrustedText.message(message);
             coded = coded.beside(message);
         }
 
-        /** Takes the English text from the message. */
         public CommandResult(
                 String commandId, Outcome outcome, Message message, Optional<String> verb, Optional<String> dataset) {
             this(commandId, outcome, message.english(), verb, dataset, message);
         }
 
-        /** For programs that write text without codes. */
         public CommandResult(
                 String commandId, Outcome outcome, String message, Optional<String> verb, Optional<String> dataset) {
             this(commandId, outcome, message, verb, dataset, Message.NONE);
@@ -575,39 +545,11 @@ public sealed interface EventData {
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Message coded)
             implements EventData {
 
-        /** Shortens the text. */
         public RedeployStep {
             message = message.map(UntrustedText::message);
             coded = coded.beside(message.orElse(""));
         }
 
-        /** Takes the English text from the message. */
-        public RedeployStep(
-                String commandId,
-                String verb,
-                DeploymentStep step,
-                String release,
-                int parallelism,
-                String before,
-                int parallelismBefore,
-                Optional<String> savepoint,
-                Message message,
-                long millis) {
-            this(
-                    commandId,
-                    verb,
-                    step,
-                    release,
-                    parallelism,
-                    before,
-                    parallelismBefore,
-                    savepoint,
-                    message.ifAny().map(Message::english),
-                    millis,
-                    message);
-        }
-
-        /** For programs that write text without codes. */
         public RedeployStep(
                 String commandId,
                 String verb,

@@ -33,9 +33,9 @@ public final class Message implements Serializable {
     private static final long serialVersionUID = 1L;
 
     private final String code;
-    private final TreeMap<String, Object> values;
+    private final SortedMap<String, Object> values;
 
-    private Message(String code, TreeMap<String, Object> values) {
+    private Message(String code, SortedMap<String, Object> values) {
         this.code = code;
         this.values = values;
     }

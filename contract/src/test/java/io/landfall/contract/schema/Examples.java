@@ -188,8 +188,9 @@ final class Examples {
                     "0.1.0-9b8a7c6d5e4f",
                     2,
                     Optional.of("hdfs://namenode:8020/landfall/flink/savepoints/c-2/savepoint-1f0c3d-5e7a9b0c1d2e"),
-                    Message.of("deploy.stopped"),
-                    1_840));
+                    Optional.of(Message.of("deploy.stopped").english()),
+                    1_840,
+                    Message.of("deploy.stopped")));
 
     private Examples() {}
 

@@ -230,8 +230,9 @@ final class DeployerService {
                         step.before().release(),
                         step.before().parallelism(parallelism),
                         step.savepoint(),
-                        step.coded(),
-                        step.sinceRequest(at).toMillis())));
+                        step.coded().ifAny().map(Message::english),
+                        step.sinceRequest(at).toMillis(),
+                        step.coded())));
         if (step.hasEnded()) {
             Outcome outcome = switch (step.step()) {
                 case KEPT -> Outcome.DONE;
