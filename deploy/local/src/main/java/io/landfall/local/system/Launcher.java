@@ -68,8 +68,9 @@ public final class Launcher {
      */
     public void up(WhenJobRuns then) throws IOException, InterruptedException {
         new Preflight(system.settings(), terminal::complain).checkFolders();
-        boolean ran = jobRuns();
-        if (system.table().find("jobmanager").isEmpty()) {
+        boolean hasJobManager = system.table().find("jobmanager").isPresent();
+        boolean ran = hasJobManager && jobRuns(); // another program on its port may never answer
+        if (!hasJobManager) {
             // A TaskManager waits half a minute for its lost JobManager before it accepts a new one.
             system.table().stop("taskmanager", TO_END);
         }
