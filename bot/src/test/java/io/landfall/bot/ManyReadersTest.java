@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -55,6 +56,7 @@ class ManyReadersTest {
 
     @Test
     @SuppressWarnings("SystemOut") // what it measured
+    @Tag("long")
     void answersAllOfThem() throws Exception {
         try (LoneBot bot = new LoneBot(folder)) {
             FileRef file = TestEvents.file("weather.csv");

@@ -35,6 +35,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -172,6 +173,7 @@ final class PagesInTheBrowserTest {
     }
 
     @Test
+    @Tag("long")
     void canBeUsedByEverybodyOnEveryScreen() throws Exception {
         for (String language : List.of("en", "ru")) {
             browser.driver().get(address("/").toString());

@@ -41,6 +41,7 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.apache.hadoop.fs.LocatedFileStatus;
 import org.apache.hadoop.fs.RemoteIterator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,6 +131,7 @@ class HostileInboxTest {
     private final Map<FileRef, String> expected = new LinkedHashMap<>();
 
     @Test
+    @Tag("long")
     void nothingHostileLeavesItsPlaceOrEndsTheJob(@TempDir Path hdfsFolder) throws Exception {
         Path inbox = Files.createDirectories(folder.resolve("inbox"));
         Path outside = Files.createDirectories(folder.resolve("outside"));

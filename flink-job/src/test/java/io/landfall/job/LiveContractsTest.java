@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,6 +87,7 @@ class LiveContractsTest {
     }
 
     @Test
+    @Tag("long")
     void judgesEachFileByOneContractWhileContractsChange() throws Exception {
         Set<String> versions = new HashSet<>();
         int newest = 1;

@@ -42,6 +42,7 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -141,6 +142,7 @@ class MigrationTest {
 
     /** Without the migration, today's job does what 1.0 did: it processes the inbox again, and fails the old queue. */
     @Test
+    @Tag("long")
     void addsWhatIsMissingAfterALaterReleaseHasRun() throws Exception {
         Files.writeString(folder.resolve("inbox/sales/shop-4.csv"), "item,amount\ntea,44\n");
         processAll("before.csv");
@@ -156,6 +158,7 @@ class MigrationTest {
     }
 
     @Test
+    @Tag("long")
     void namesWhatIsDamagedAndMigratesTheRest() throws Exception {
         String entry = "ledger/sales/" + FileRef.idOf("sales", "changed.csv") + "-g1.json";
         hdfs.write(entry, new byte[] {'{'});

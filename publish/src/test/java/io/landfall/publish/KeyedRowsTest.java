@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -67,6 +68,7 @@ class KeyedRowsTest extends PublishedRowsFixture {
     @ParameterizedTest
     @EnumSource(Kept.class)
     @SuppressWarnings("SystemOut") // the seed
+    @Tag("long")
     void showsOneRowForEachKeyWhateverHappensToTheFiles(Kept kept) throws Exception {
         long seed = System.nanoTime();
         System.out.println("seed " + seed);

@@ -22,6 +22,7 @@ class ChaosIT {
     Path folder;
 
     @Test
+    @Tag("long")
     void losesAndDoublesNothingWhileProcessesAreKilled() {
         Said chaos = chaos("--kills", "6", "--files", "40", "--rows", "60000", "--seed", "7", "--timeout", "240");
 

@@ -157,6 +157,7 @@ class LauncherIT {
     }
 
     @Test
+    @Tag("long")
     void endsWhatItStartedWhenAProcessCannotStart() throws Exception {
         try (LocalCluster cluster = LocalCluster.in(folder.resolve("var"), Map.of())) {
             Files.createDirectories(folder.resolve("var/bot"));

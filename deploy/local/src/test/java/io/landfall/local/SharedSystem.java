@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.support.TypeBasedParameterResolver;
  * the module. Its first start has secrets, metrics and the most detailed logs.
  */
 public final class SharedSystem implements AutoCloseable {
-    /** Order of the first class that uses it: after all others, so that it does not run beside their systems. */
+    /** Order of the first class that uses it. These classes need {@code @Execution(SAME_THREAD)}, so that they take turns. */
     public static final int ORDER = Order.DEFAULT + 1;
 
     private final Path folder;

@@ -1,9 +1,9 @@
 package io.landfall.job.landing;
 
-import io.landfall.contract.message.Message;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,6 +175,7 @@ class SqlProcessTest {
     }
 
     @Test
+    @Tag("long")
     void takesManyLongTextsButNoneThatFillsTheMemoryOfAReader() throws Exception {
         String texts =
                 "CREATE VIEW result AS SELECT *, repeat(md5(_row::VARCHAR), %d) AS text FROM input WHERE _row <= %d";
@@ -252,6 +254,7 @@ class SqlProcessTest {
                     SELECT * FROM input WHERE a < 2000                                  | a,b,c,d,e,f,_file_id,_generation,_row
                     SELECT * FROM input UNION ALL SELECT * FROM input WHERE a > 2000    | a,b,c,d,e,f,_file_id,_generation,_row
                     """)
+    @Tag("long")
     void writesOnlyWhatIsNew(String result, String written) throws Exception {
         SqlRequest request = overThreeParts("CREATE MACRO max(a, b) AS a; CREATE VIEW result AS " + result
                 + "; CREATE VIEW rejected AS SELECT _row, 'x' AS rule, '' AS message FROM input"
@@ -345,6 +348,7 @@ class SqlProcessTest {
     }
 
     @Test
+    @Tag("long")
     void takesDeeplyNestedTerms() throws Exception {
         String nested = IntStream.range(0, 450).mapToObj(i -> "(").collect(Collectors.joining());
         String sql =

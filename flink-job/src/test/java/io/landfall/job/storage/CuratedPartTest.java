@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.flink.runtime.fs.hdfs.HadoopDataOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class CuratedPartTest {
     }
 
     @Test
+    @Tag("long")
     void holdsAThousandColumnsInSmallPages() throws Exception {
         List<Column> columns = IntStream.range(0, 1_000)
                 .mapToObj(c -> column("c" + c, new ColumnType.Float64(), c % 2 == 0))

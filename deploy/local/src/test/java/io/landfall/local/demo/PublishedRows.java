@@ -30,6 +30,7 @@ final class PublishedRows {
     String ask(String query) throws IOException {
         try (Connection connection = DriverManager.getConnection(
                 database, "reader", Files.readString(password).strip())) {
+            connection.setSchema("landfall");
             StringWriter csv = new StringWriter();
             connection
                     .unwrap(PGConnection.class)

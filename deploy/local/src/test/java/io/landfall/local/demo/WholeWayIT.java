@@ -57,12 +57,15 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * The whole way with every real process: Kafka, HDFS, Flink, Spark, the bot and the chat. The tests build on each other
  * as a user's day would: the demonstration, a restart, another file, an accident.
  */
 @Order(SharedSystem.ORDER + 1)
+@Execution(ExecutionMode.SAME_THREAD)
 @ExtendWith(SharedSystem.Resolver.class)
 @TestMethodOrder(OrderAnnotation.class)
 class WholeWayIT {

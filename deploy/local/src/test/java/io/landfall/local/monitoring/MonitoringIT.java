@@ -23,12 +23,15 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Every query of every board and of every alert, asked of a real Prometheus that watched a real Landfall from its start:
  * the local run, with a ZooKeeper and a node exporter beside it, which only the swarm has.
  */
 @Order(SharedSystem.ORDER)
+@Execution(ExecutionMode.SAME_THREAD)
 @ExtendWith(SharedSystem.Resolver.class)
 class MonitoringIT {
     private static final Path MONITORING = Path.of("../monitoring");

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +101,7 @@ class ProcessTableTest {
     }
 
     @Test
+    @Tag("long")
     void killsAChildThatDoesNotEndWithItsParent() throws Exception {
         List<RunningProcess> children = startSleeper("parent", "exec sleep 600").descendants();
 
