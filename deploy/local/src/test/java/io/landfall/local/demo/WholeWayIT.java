@@ -342,7 +342,7 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
         for (int row = 0; row < BIG_ROWS; row++) {
             int tenths = row % 997;
             precipitation += tenths;
-            big.append("Station ").append((char) ('A' + row % 26)).append(',').append(day.plusDays(row % 700L));
+            big.append("Station ").append((char) ('A' + row % 3)).append(',').append(day.plusDays(row % 700L));
             big.append(',').append(tenths / 10).append('.').append(tenths % 10).append(",20.5,10.5,3.2,sun\n");
         }
         String name = "weather-big.csv";
