@@ -14,6 +14,9 @@
     <Logger name="org.apache.spark.util.SparkStringUtils" level="error"/>
     <!-- Says of every session that it uses the context that was made for it. -->
     <Logger name="org.apache.spark.SparkContext" level="error"/>
+    <!-- The command line turns these off: it names a failed query itself, without a stack trace. -->
+    <Logger name="org.apache.spark.executor.Executor" level="${sys:landfall.log.tasks:-warn}"/>
+    <Logger name="org.apache.spark.scheduler.TaskSetManager" level="${sys:landfall.log.tasks:-warn}"/>
     <Root level="${sys:landfall.log:-warn}">
       <AppenderRef ref="out"/>
     </Root>
