@@ -1,7 +1,12 @@
 package io.landfall.contract.layout;
 
+import java.util.List;
+import java.util.Locale;
+
 /** Finds by their names which data file a waiting companion or checksum file was taken with. */
 public final class CompanionNames {
+    private static final List<String> COMPRESSED = List.of(".gz", ".zst", ".bz2", ".zip");
+
     private CompanionNames() {}
 
     /** A checksum file adds a suffix to its data file's name; a companion has another one, a compression's aside. */
@@ -14,5 +19,22 @@ public final class CompanionNames {
     public static String stem(String name) {
         int dot = name.lastIndexOf('.');
         return dot <= name.lastIndexOf('/') ? name : name.substring(0, dot);
+    }
+
+    /**
+     * The part of the name that a data file shares with its companions: everything before the last dot, without a
+     * compression suffix. {@code run.7.csv.gz} and {@code run.7.csv} give {@code run.7}.
+     */
+    public static String dataStem(String name) {
+        String stem = name;
+        String lower = name.toLowerCase(Locale.ROOT);
+        for (String suffix : COMPRESSED) {
+            if (lower.endsWith(suffix) && name.length() > suffix.length()) {
+                stem = name.substring(0, name.length() - suffix.length());
+                break;
+            }
+        }
+        int dot = stem.lastIndexOf('.');
+        return dot > 0 ? stem.substring(0, dot) : stem;
     }
 }

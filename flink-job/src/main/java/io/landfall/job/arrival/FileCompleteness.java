@@ -1,6 +1,7 @@
 package io.landfall.job.arrival;
 
 import io.landfall.contract.dataset.Companion;
+import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.message.Message;
 import io.landfall.format.container.ZipDirectory;
 import io.landfall.job.arrival.ArrivalNotice.CompanionFile;
@@ -126,7 +127,7 @@ final class FileCompleteness {
         }
         List<PresentCompanion> companions = new ArrayList<>();
         List<String> missing = new ArrayList<>();
-        String stem = FolderRules.stem(name);
+        String stem = CompanionNames.dataStem(name);
         for (Companion companion : rules.arrival().companions()) {
             Found found = sides.get(stem + companion.suffix());
             if (found != null) {

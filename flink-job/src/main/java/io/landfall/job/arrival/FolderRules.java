@@ -13,7 +13,6 @@ import java.util.Optional;
 
 /** Classifies the files in a dataset's folder by name, as the contract declares. */
 public final class FolderRules {
-    private static final List<String> COMPRESSED = List.of(".gz", ".zst", ".bz2", ".zip");
 
     private final String dataset;
     private final String contract;
@@ -164,23 +163,6 @@ public final class FolderRules {
     /** Whether a file is a zip, which may contain its companions. */
     static boolean isArchive(String name) {
         return name.toLowerCase(Locale.ROOT).endsWith(".zip");
-    }
-
-    /**
-     * The part of the name that a data file shares with its companions: everything before the last dot, without a
-     * compression suffix. {@code run.7.csv.gz} and {@code run.7.csv} give {@code run.7}.
-     */
-    public static String stem(String name) {
-        String stem = name;
-        String lower = name.toLowerCase(Locale.ROOT);
-        for (String suffix : COMPRESSED) {
-            if (lower.endsWith(suffix) && name.length() > suffix.length()) {
-                stem = name.substring(0, name.length() - suffix.length());
-                break;
-            }
-        }
-        int dot = stem.lastIndexOf('.');
-        return dot > 0 ? stem.substring(0, dot) : stem;
     }
 
     private static boolean matches(List<Glob> globs, String path) {

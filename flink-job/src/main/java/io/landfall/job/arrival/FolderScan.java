@@ -1,6 +1,7 @@
 package io.landfall.job.arrival;
 
 import io.landfall.contract.dataset.Companion;
+import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.message.Message;
 import io.landfall.job.arrival.FolderRules.Role;
 import java.io.IOException;
@@ -156,7 +157,7 @@ final class FolderScan {
             Set<String> stems = new HashSet<>();
             FileCompleteness settle = new FileCompleteness(scan, rules, sides);
             for (Found found : data) {
-                stems.add(FolderRules.stem(found.entry().name()));
+                stems.add(CompanionNames.dataStem(found.entry().name()));
                 settle.check(found);
             }
             for (Found side : sides.values()) {

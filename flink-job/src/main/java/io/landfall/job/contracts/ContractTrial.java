@@ -11,7 +11,7 @@ import io.landfall.job.storage.ReadSample;
 import io.landfall.job.storage.SampleRows;
 import io.landfall.job.validation.RejectedRow;
 import io.landfall.job.validation.TypedBatch;
-import io.landfall.job.validation.ValidateRows;
+import io.landfall.job.validation.Validation;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -96,9 +96,13 @@ record ContractTrial(long rows, long rejected, List<Violation> violations, Table
     static void validate(DatasetContract contract, SourceFile file, Consumer<TypedBatch> consumer) throws IOException {
         LandedFile landed =
                 LocalInspection.inspect(contract, file.name(), file.original(), file.arrivedAt(), file.parameters());
-        ValidateRows validation = new ValidateRows();
+        Validation validation = new Validation();
         LocalRows.read(
-                landed, contract, file.original(), Corrections.NONE, batch -> consumer.accept(validation.map(batch)));
+                landed,
+                contract,
+                file.original(),
+                Corrections.NONE,
+                batch -> consumer.accept(validation.validate(batch)));
     }
 
     /**

@@ -15,14 +15,14 @@ import io.landfall.job.landing.LocalInspection;
 import io.landfall.job.landing.Manifest;
 import io.landfall.job.landing.SqlInputs;
 import io.landfall.job.parsing.LocalRows;
-import io.landfall.job.preprocessing.PreprocessRows;
+import io.landfall.job.preprocessing.Preprocessing;
 import io.landfall.job.sql.ApplySql;
 import io.landfall.job.sql.TypedFile;
+import io.landfall.job.storage.FileResult;
 import io.landfall.job.storage.LocalSplit;
-import io.landfall.job.storage.SplitDone.FileResult;
 import io.landfall.job.validation.RejectedRow;
 import io.landfall.job.validation.TypedBatch;
-import io.landfall.job.validation.ValidateRows;
+import io.landfall.job.validation.Validation;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -107,14 +107,14 @@ final class SqlTrial {
     private static FileResult typed(
             DatasetContract contract, SourceFile file, LandedFile landed, Hdfs files, Consumer<TypedBatch> consumer)
             throws IOException {
-        ValidateRows validation = new ValidateRows();
-        PreprocessRows preprocessing = new PreprocessRows();
+        Validation validation = new Validation();
+        Preprocessing preprocessing = new Preprocessing();
         try (LocalSplit split = new LocalSplit(files, landed.file())) {
             LocalRows.read(landed, contract, file.original(), Corrections.NONE, batch -> {
-                TypedBatch validated = validation.map(batch);
+                TypedBatch validated = validation.validate(batch);
                 consumer.accept(validated);
                 try {
-                    split.write(preprocessing.map(validated));
+                    split.write(preprocessing.apply(validated));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }

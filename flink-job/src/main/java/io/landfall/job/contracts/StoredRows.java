@@ -4,7 +4,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.job.contracts.ContractTrial.SourceFile;
-import io.landfall.job.preprocessing.PreprocessRows;
+import io.landfall.job.preprocessing.Preprocessing;
 import io.landfall.job.storage.ReadValues;
 import io.landfall.job.validation.ColumnVector;
 import io.landfall.job.validation.RejectedRow;
@@ -47,10 +47,10 @@ final class StoredRows {
             });
         }
         List<Column> columns = contract.columns();
-        PreprocessRows preprocessing = new PreprocessRows();
+        Preprocessing preprocessing = new Preprocessing();
         ContractTrial.validate(contract, file, validated -> {
             result.addRejected(validated);
-            TypedBatch batch = preprocessing.map(validated);
+            TypedBatch batch = preprocessing.apply(validated);
             for (int column = 0; column < columns.size(); column++) {
                 int order = compared.indexOf(columns.get(column).name());
                 if (order >= 0) {

@@ -18,7 +18,7 @@ import io.landfall.job.landing.LocalInspection;
 import io.landfall.job.parsing.LocalRows;
 import io.landfall.job.validation.ColumnVector;
 import io.landfall.job.validation.TypedBatch;
-import io.landfall.job.validation.ValidateRows;
+import io.landfall.job.validation.Validation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -68,12 +68,12 @@ final class CorrectedTable {
         DatasetContract table = contract(name, content);
         BytesOriginal original = new BytesOriginal(content);
         LandedFile file = LocalInspection.inspect(table, name, original, arrivedAt, Map.of());
-        ValidateRows validation = new ValidateRows();
+        Validation validation = new Validation();
         Map<String, List<Row>> rows = new LinkedHashMap<>();
         List<Message> problems = new ArrayList<>();
         LocalRows.read(file, table, original, Corrections.NONE, batch -> {
             boolean[] present = batch.context().present();
-            TypedBatch typed = validation.map(batch);
+            TypedBatch typed = validation.validate(batch);
             typed.rejected()
                     .forEach(row -> problems.add(
                             Message.of("row.in-line").with("line", row.line()).with("reason", row.coded())));

@@ -13,7 +13,7 @@ import io.landfall.job.parsing.LocalRows;
 import io.landfall.job.storage.ReadRejects;
 import io.landfall.job.validation.RejectedRow;
 import io.landfall.job.validation.RowTexts;
-import io.landfall.job.validation.ValidateRows;
+import io.landfall.job.validation.Validation;
 import java.io.IOException;
 import java.util.List;
 import java.util.NavigableMap;
@@ -81,12 +81,12 @@ record RejectedRecords(
 
     /** Passes the rejected rows to a consumer, in their order. */
     void each(Consumer<Reject> consumer) throws IOException {
-        ValidateRows validation = new ValidateRows();
+        Validation validation = new Validation();
         RowTexts texts = new RowTexts(contract.csv().in(file.textCharset()));
         LocalRows.read(file, contract, original, corrections, batch -> {
             NavigableMap<Long, RejectedRow> rejected =
                     new TreeMap<>(quarantined.subMap(batch.firstRow(), batch.firstRow() + batch.rows()));
-            validation.map(batch).rejected().forEach(row -> rejected.put(row.row(), row));
+            validation.validate(batch).rejected().forEach(row -> rejected.put(row.row(), row));
             for (RejectedRow row : rejected.values()) {
                 consumer.accept(new Reject(row, texts.of(batch, (int) (row.row() - batch.firstRow()))));
             }

@@ -20,14 +20,6 @@ final class CopyFile {
         this.hdfs = hdfs;
     }
 
-    /** Looks at the bytes while they go by, block by block; the first block holds 256 KB or the whole file. */
-    interface Witness {
-        void see(byte[] block, int length);
-
-        /** Sees nothing. */
-        Witness NONE = (block, length) -> {};
-    }
-
     /** Makes a witness for each try. */
     interface Witnesses<W extends Witness> {
         W begin();

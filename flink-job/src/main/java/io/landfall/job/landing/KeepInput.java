@@ -31,7 +31,7 @@ public final class KeepInput {
         }
         Input input = new Input(file.file().dataset(), file.file().name(), file.bytes(), file.modified());
         try {
-            CopyFile.Copy<CopyFile.Witness> made = copy.copy(input, false, place.path(), () -> CopyFile.Witness.NONE)
+            CopyFile.Copy<Witness> made = copy.copy(input, false, place.path(), () -> Witness.NONE)
                     .orElseThrow(() -> new UnreadableFileException("changed", CopyFiles.CHANGED));
             hdfs.publish(made.temporary(), place.path());
         } catch (InaccessibleException e) {

@@ -52,11 +52,11 @@ final class LandCompanions {
                                 .with("file", file.name())
                                 .with("gigabytes", MAX_BYTES >> 30));
             }
-            Optional<CopyFile.Copy<CopyFile.Witness>> copy = copies.copy(
+            Optional<CopyFile.Copy<Witness>> copy = copies.copy(
                     new Inputs.Input(claimed.file().dataset(), file.name(), file.bytes(), file.modified()),
                     false,
                     target,
-                    () -> CopyFile.Witness.NONE);
+                    () -> Witness.NONE);
             if (copy.isEmpty()) {
                 throw new UnreadableFileException(
                         "changed", Message.of("companion.changed").with("file", file.name()));

@@ -2,8 +2,8 @@ package io.landfall.job.landing;
 
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.layout.CompanionNames;
 import io.landfall.format.source.Original;
-import io.landfall.job.arrival.FolderRules;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ public record LocalCompanions(Map<String, String> parameters, List<String> missi
         if (declared.isEmpty()) {
             return new LocalCompanions(Map.of(), List.of());
         }
-        String stem = FolderRules.stem(String.valueOf(file.getFileName()));
+        String stem = CompanionNames.dataStem(String.valueOf(file.getFileName()));
         CompanionParameters found = new CompanionParameters();
         for (Companion companion : declared) {
             Path beside = file.resolveSibling(stem + companion.suffix());

@@ -14,7 +14,7 @@ import java.util.Optional;
  * Finds the ranges of a plain delimited text while it is copied. Whatever isn't one (a container, another format, a
  * charset that must be found out or that keeps ASCII elsewhere) is left to a second look, at the copy.
  */
-final class ScanInPassing implements CopyFile.Witness {
+final class ScanInPassing implements Witness {
     private final DatasetContract contract;
     private final RecordScanner scanner;
     private boolean plain;

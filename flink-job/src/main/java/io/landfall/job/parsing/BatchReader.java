@@ -18,4 +18,23 @@ interface BatchReader extends Closeable {
         int byCells = Math.max(64, MAX_CELLS / Math.max(1, columns));
         return Math.min(Math.min(MAX_ROWS, byCells), rowsAtMost);
     }
+
+    /** The one batch, empty and the last, of a split that is not read. */
+    static BatchReader nothing(RangeContext context) {
+        return new BatchReader() {
+            @Override
+            public SliceBatch next() {
+                int columns = context.contract().columns().size();
+                SliceBatch batch = new SliceBatch(
+                        context, new byte[0], columns, 1, context.range().firstRow());
+                batch.markLast();
+                return batch;
+            }
+
+            @Override
+            public void close() {
+                // nothing was opened
+            }
+        };
+    }
 }

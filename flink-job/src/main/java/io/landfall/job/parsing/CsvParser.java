@@ -1,7 +1,6 @@
 package io.landfall.job.parsing;
 
 import io.landfall.contract.dataset.CsvDialect;
-import io.landfall.contract.message.Message;
 import io.landfall.format.text.SignFinder;
 
 /**
@@ -65,12 +64,12 @@ final class CsvParser {
      * @param isEnd whether no more bytes follow in the range, so that the last record needs no line end
      * @return the byte after the last that was taken; a record that isn't whole yet is left
      */
-    int parse(SliceBatch batch, int from, int to, boolean isEnd) {
+    int parse(FieldSink batch, int from, int to, boolean isEnd) {
         return byWords ? parseWords(batch, from, to, isEnd) : parseBytes(batch, from, to, isEnd);
     }
 
     /** {@link #parse} of texts in any dialect, byte by byte. */
-    int parseBytes(SliceBatch batch, int from, int to, boolean isEnd) {
+    int parseBytes(FieldSink batch, int from, int to, boolean isEnd) {
         byte[] data = batch.data();
         int position = from;
         while (position < to && !batch.isFull()) {
@@ -111,7 +110,7 @@ final class CsvParser {
     }
 
     /** Parses one record and its line end; gives the byte after it, or -1 if it isn't whole. */
-    private int record(SliceBatch batch, byte[] data, int recordStart, int to, boolean isEnd) {
+    private int record(FieldSink batch, byte[] data, int recordStart, int to, boolean isEnd) {
         int i = recordStart;
         int field = 0;
         boolean malformed = false;
@@ -150,9 +149,9 @@ final class CsvParser {
         return lineEnd(data, i, to);
     }
 
-    private void endRow(SliceBatch batch, int start, int end, int fields, boolean malformed) {
+    private void endRow(FieldSink batch, int start, int end, int fields, boolean malformed) {
         if (malformed) {
-            batch.endMalformed(start, end - start, fields, SliceBatch.QUOTING, Message.NONE, line);
+            batch.endMisquoted(start, end - start, fields, line);
         } else {
             batch.endRow(start, end - start, fields, line);
         }
@@ -162,7 +161,7 @@ final class CsvParser {
 
     /** {@link #parse}, 64 bytes at once: most of them mean nothing. */
     @SuppressWarnings("CyclomaticComplexity") // one loop, so that all of its state stays in registers
-    private int parseWords(SliceBatch batch, int from, int to, boolean isEnd) {
+    private int parseWords(FieldSink batch, int from, int to, boolean isEnd) {
         byte[] data = batch.data();
         int recordStart = from;
         int fieldStart = from;
@@ -224,7 +223,7 @@ final class CsvParser {
     }
 
     /** Adds a field that ends here; a quoted one by its length and whether it is escaped. */
-    private void field(SliceBatch batch, int field, int start, int end, long quoted) {
+    private void field(FieldSink batch, int field, int start, int end, long quoted) {
         if (field < columnOfField.length && columnOfField[field] >= 0) {
             if (quoted == NOT_QUOTED) {
                 batch.field(columnOfField[field], start, end - start, false);

@@ -124,12 +124,12 @@ final class LandedFiles {
                     manifest.splits().size(),
                     ofManyFiles);
             if (hdfs.exists(Layout.ledger(manifest.unit()))) {
-                return RangeReader.nothing(RangeContext.nothing(of, Optional.empty()));
+                return BatchReader.nothing(RangeContext.nothing(of, Optional.empty()));
             }
             DatasetContract contract = contracts.of(manifest.unit().dataset(), manifest.contractSha256());
             return new SplitReader(hdfs, pool, of, toRead, contract);
         } catch (IOException | RuntimeException e) {
-            return RangeReader.nothing(lost(split.unit(), e));
+            return BatchReader.nothing(lost(split.unit(), e));
         }
     }
 

@@ -52,7 +52,12 @@ public final class LocalRows {
                 if (!wanted.test(range)) {
                     continue;
                 }
-                RangeContext context = RangeContext.of(split, file, range, contract, false);
+                RangeContext context = RangeContext.of(
+                        split,
+                        file,
+                        range,
+                        contract,
+                        range.index() == file.ranges().size() - 1);
                 try (BatchReader reader = NameColumns.of(
                         CorrectedRows.of(SplitReader.open(context, container, pool), context, corrections), context)) {
                     boolean more = true;

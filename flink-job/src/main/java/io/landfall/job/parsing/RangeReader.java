@@ -33,25 +33,6 @@ final class RangeReader implements BulkFormat.Reader<SliceBatch> {
         this.pool = pool;
     }
 
-    /** The one batch, empty and the last, of a split that is not read. */
-    static BatchReader nothing(RangeContext context) {
-        return new BatchReader() {
-            @Override
-            public SliceBatch next() {
-                int columns = context.contract().columns().size();
-                SliceBatch batch = new SliceBatch(
-                        context, new byte[0], columns, 1, context.range().firstRow());
-                batch.markLast();
-                return batch;
-            }
-
-            @Override
-            public void close() {
-                // nothing was opened
-            }
-        };
-    }
-
     @Override
     public BulkFormat.@Nullable RecordIterator<SliceBatch> readBatch() throws IOException {
         if (finished) {
@@ -76,7 +57,7 @@ final class RangeReader implements BulkFormat.Reader<SliceBatch> {
         try {
             return batches.next();
         } catch (IOException e) {
-            return nothing(LandedFiles.lost(unit, e)).next();
+            return BatchReader.nothing(LandedFiles.lost(unit, e)).next();
         }
     }
 

@@ -11,10 +11,10 @@ import java.util.Optional;
 
 /**
  * Rows as slices of the bytes that they were read from: for each column of the contract the place of every row's field.
- * Column first, so that validation runs down one column at a time. Filled by {@link CsvParser} or {@link RecordBatch},
+ * Column first, so that validation runs down one column at a time. Filled by the CSV parser or {@link RecordBatch},
  * read-only afterwards, and used again for other rows when the task has done with it.
  */
-public final class SliceBatch {
+public final class SliceBatch implements FieldSink {
     /** The rule of delimited text that nothing stands behind a closing quote. */
     public static final String QUOTING = "quoting";
 
@@ -81,16 +81,23 @@ public final class SliceBatch {
         block = Optional.empty();
     }
 
-    void field(int column, int start, int length, boolean escaped) {
+    @Override
+    public void field(int column, int start, int length, boolean escaped) {
         slices[column][rows] = ((long) start << Integer.SIZE) | (escaped ? ESCAPED : 0) | length;
     }
 
-    void endRow(int recordStart, int recordLength, int fields, long line) {
+    @Override
+    public void endRow(int recordStart, int recordLength, int fields, long line) {
         recordStarts[rows] = recordStart;
         recordLengths[rows] = recordLength;
         fieldCounts[rows] = fields;
         lines[rows] = line;
         rows++;
+    }
+
+    @Override
+    public void endMisquoted(int recordStart, int recordLength, int fields, long line) {
+        endMalformed(recordStart, recordLength, fields, QUOTING, Message.NONE, line);
     }
 
     /** Ends a row that breaks the format itself. */
@@ -158,7 +165,8 @@ public final class SliceBatch {
         ascii = true;
     }
 
-    boolean isFull() {
+    @Override
+    public boolean isFull() {
         return rows == capacity;
     }
 
@@ -193,6 +201,7 @@ public final class SliceBatch {
     }
 
     /** The bytes that slices point into. */
+    @Override
     public byte[] data() {
         return data;
     }

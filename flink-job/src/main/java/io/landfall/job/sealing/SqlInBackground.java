@@ -8,7 +8,7 @@ import io.landfall.job.landing.LandedFile;
 import io.landfall.job.landing.Manifest;
 import io.landfall.job.sql.ApplySql;
 import io.landfall.job.sql.TypedFile;
-import io.landfall.job.storage.SplitDone.FileResult;
+import io.landfall.job.storage.FileResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -14,7 +14,7 @@ import io.landfall.job.landing.SqlInputs.OtherFile;
 import io.landfall.job.sql.SqlAnswer.Mistake;
 import io.landfall.job.sql.SqlRequest.Others;
 import io.landfall.job.storage.ComputedParts;
-import io.landfall.job.storage.SplitDone.FileResult;
+import io.landfall.job.storage.FileResult;
 import io.landfall.job.validation.RejectedRow;
 import java.io.IOException;
 import java.io.InputStream;

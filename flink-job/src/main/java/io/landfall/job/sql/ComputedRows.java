@@ -13,7 +13,7 @@ import io.landfall.job.parsing.SliceBatch;
 import io.landfall.job.sql.SqlAnswer.Stored;
 import io.landfall.job.storage.ComputedParts;
 import io.landfall.job.storage.ComputedParts.Taker;
-import io.landfall.job.storage.SplitDone.FileResult;
+import io.landfall.job.storage.FileResult;
 import io.landfall.job.validation.RejectedRow;
 import io.landfall.job.validation.RejectedRow.Fault;
 import io.landfall.job.validation.RowTexts;

@@ -8,7 +8,7 @@ import io.landfall.format.source.Original;
 import io.landfall.job.landing.LandedFile;
 import io.landfall.job.landing.Manifest;
 import io.landfall.job.landing.SqlInputs;
-import io.landfall.job.storage.SplitDone.FileResult;
+import io.landfall.job.storage.FileResult;
 import java.util.List;
 
 /**

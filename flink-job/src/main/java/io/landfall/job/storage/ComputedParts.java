@@ -8,7 +8,7 @@ import io.landfall.job.validation.RejectedRow;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.apache.flink.runtime.fs.hdfs.HadoopDataOutputStream;
+import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.Path;
 import org.apache.parquet.HadoopReadOptions;
 import org.apache.parquet.column.ParquetProperties;
@@ -186,11 +186,11 @@ public final class ComputedParts {
     public Part quarantine(Rejects rejects, String path) throws IOException {
         Path temporary = hdfs.temporary(path);
         long rows;
-        try (HadoopDataOutputStream out = new HadoopDataOutputStream(hdfs.create(temporary))) {
-            QuarantinePart part = new QuarantinePart(out, hdfs.configuration());
+        try (FSDataOutputStream out = hdfs.create(temporary)) {
+            QuarantinePart part = new QuarantinePart(out, hdfs.configuration(), QuarantinePart.Writers.PLAIN);
             rejects.each(row -> part.write(row, file));
             part.finish();
-            out.sync();
+            out.hsync();
             rows = part.rows().all();
         }
         hdfs.publish(temporary, path);

@@ -4,12 +4,9 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.job.validation.TypedBatch;
 import java.io.IOException;
-import org.apache.flink.core.fs.FSDataOutputStream;
+import java.io.OutputStream;
 import org.apache.parquet.column.ParquetProperties;
 import org.apache.parquet.hadoop.ParquetFileWriter;
-import org.apache.parquet.io.DelegatingPositionOutputStream;
-import org.apache.parquet.io.OutputFile;
-import org.apache.parquet.io.PositionOutputStream;
 import org.apache.parquet.schema.MessageType;
 
 /**
@@ -30,8 +27,8 @@ final class CuratedPart {
     private final RowGroup group;
     private final FooterRows rows = new FooterRows();
 
-    /** Writes to a stream, and closes it at the end. */
-    CuratedPart(FSDataOutputStream out, RowGroupPool groups, DatasetContract contract) throws IOException {
+    /** Writes to a stream, which stays open. */
+    CuratedPart(OutputStream out, RowGroupPool groups, DatasetContract contract) throws IOException {
         this.groups = groups;
         this.schema = PartSchema.curated(contract);
         this.writer = new ParquetFileWriter(
@@ -71,33 +68,5 @@ final class CuratedPart {
         writer.end(rows.metadata());
         compressor.release();
         groups.giveBack(group);
-    }
-
-    /** A stream as parquet-java wants it. */
-    private record StreamFile(FSDataOutputStream stream) implements OutputFile {
-        @Override
-        public PositionOutputStream create(long blockSize) {
-            return new DelegatingPositionOutputStream(stream) {
-                @Override
-                public long getPos() throws IOException {
-                    return stream().getPos();
-                }
-            };
-        }
-
-        @Override
-        public PositionOutputStream createOrOverwrite(long blockSize) {
-            return create(blockSize);
-        }
-
-        @Override
-        public boolean supportsBlockSize() {
-            return false;
-        }
-
-        @Override
-        public long defaultBlockSize() {
-            return 0;
-        }
     }
 }

@@ -4,10 +4,10 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.job.landing.Hdfs;
 import io.landfall.job.parsing.UnitSplit;
-import io.landfall.job.storage.SplitDone.FileResult;
 import io.landfall.job.validation.TypedBatch;
 import java.io.IOException;
 import java.time.LocalDate;
+import java.util.List;
 
 /** Stores the rows of a file outside of HDFS, with the same result as the only split of a landed one. */
 public final class LocalSplit implements AutoCloseable {
@@ -18,7 +18,10 @@ public final class LocalSplit implements AutoCloseable {
     public LocalSplit(Hdfs files, FileRef file) {
         this.writes = WriteBehind.start(files, () -> {});
         this.split = new StoredSplit(
-                writes, new RowGroupPool(), new UnitSplit(UnitRef.of(file), LocalDate.EPOCH, 0, 1, false));
+                writes,
+                new RowGroupPool(),
+                new UnitSplit(UnitRef.of(file), LocalDate.EPOCH, 0, 1, false),
+                QuarantinePart.Writers.PLAIN);
     }
 
     /** Adds a batch. */
@@ -28,9 +31,9 @@ public final class LocalSplit implements AutoCloseable {
 
     /** Publishes the parts. */
     public FileResult finish() throws IOException {
-        SplitDone done = split.finish();
+        List<FileResult> done = split.finish();
         writes.await();
-        return done.files().get(0);
+        return done.get(0);
     }
 
     @Override

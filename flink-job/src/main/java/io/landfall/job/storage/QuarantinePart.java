@@ -4,11 +4,9 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.job.validation.RejectedRow;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import org.apache.flink.api.common.serialization.BulkWriter;
-import org.apache.flink.core.fs.FSDataOutputStream;
-import org.apache.flink.formats.parquet.ParquetWriterFactory;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.parquet.conf.ParquetConfiguration;
 import org.apache.parquet.hadoop.ParquetWriter;
@@ -19,30 +17,66 @@ import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.io.api.RecordConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the bad rows of one split. The slow path: only bad rows take it, so flink-parquet's row writer serves. */
-final class QuarantinePart {
-    private final BulkWriter<BadRow> writer;
+/** Writes the bad rows of one split. The slow path: only bad rows take it, so a row writer serves. */
+public final class QuarantinePart {
+    private final Writer<BadRow> writer;
     private final FooterRows rows = new FooterRows();
 
     /** A bad row and whose it is. */
     private record BadRow(FileRef file, RejectedRow row) {}
 
+    /** Builds parquet-java's writer for a file. */
+    public interface Recipe<T> {
+        ParquetWriter<T> build(OutputFile file) throws IOException;
+    }
+
+    /** Takes the rows of one part. */
+    public interface Writer<T> {
+        void write(T row) throws IOException;
+
+        void finish() throws IOException;
+    }
+
+    /** Connects parquet-java to a stream. The job uses flink-parquet for it, which this module must not know. */
+    public interface Writers {
+        /** Without a framework. */
+        Writers PLAIN = new Writers() {
+            @Override
+            public <T> Writer<T> open(OutputStream out, Recipe<T> recipe) throws IOException {
+                ParquetWriter<T> parquet = recipe.build(new StreamFile(out));
+                return new Writer<>() {
+                    @Override
+                    public void write(T row) throws IOException {
+                        parquet.write(row);
+                    }
+
+                    @Override
+                    public void finish() throws IOException {
+                        parquet.close();
+                    }
+                };
+            }
+        };
+
+        <T> Writer<T> open(OutputStream out, Recipe<T> recipe) throws IOException;
+    }
+
     /** Writes to a stream, which stays open. */
-    QuarantinePart(FSDataOutputStream out, Configuration configuration) throws IOException {
-        FooterRows counts = rows;
-        ParquetWriterFactory<BadRow> factory = new ParquetWriterFactory<>(output -> new Builder(output, counts)
-                .withConf(configuration) // a new one would read all of its defaults from XML
-                .withCompressionCodec(CompressionCodecName.SNAPPY)
-                .withCodecFactory(new SnappyPageCompressor.Factory())
-                .withDictionaryEncoding("row", false)
-                .withDictionaryEncoding("line", false)
-                .withDictionaryEncoding("value", false)
-                .withDictionaryEncoding("reason", false)
-                .withDictionaryEncoding("faults", false)
-                .withDictionaryEncoding("raw", false)
-                .withDictionaryEncoding("coded", false)
-                .build());
-        this.writer = factory.create(out);
+    QuarantinePart(OutputStream out, Configuration configuration, Writers writers) throws IOException {
+        this.writer = writers.open(
+                out,
+                output -> new Builder(output, rows)
+                        .withConf(configuration) // a new one would read all of its defaults from XML
+                        .withCompressionCodec(CompressionCodecName.SNAPPY)
+                        .withCodecFactory(new SnappyPageCompressor.Factory())
+                        .withDictionaryEncoding("row", false)
+                        .withDictionaryEncoding("line", false)
+                        .withDictionaryEncoding("value", false)
+                        .withDictionaryEncoding("reason", false)
+                        .withDictionaryEncoding("faults", false)
+                        .withDictionaryEncoding("raw", false)
+                        .withDictionaryEncoding("coded", false)
+                        .build());
     }
 
     /** Rows so far. */
@@ -51,7 +85,7 @@ final class QuarantinePart {
     }
 
     void write(RejectedRow row, FileRef file) throws IOException {
-        writer.addElement(new BadRow(file, row));
+        writer.write(new BadRow(file, row));
         rows.add(file.key(), 1);
     }
 

@@ -7,6 +7,7 @@ import io.landfall.job.parsing.UnitSplit;
 import io.landfall.job.validation.TypedBatch;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -65,11 +66,13 @@ public final class StoreRows extends AbstractStreamOperator<SplitDone>
             return;
         }
         if (open == null) {
-            open = new StoredSplit(writes, groups, range.split());
+            open = new StoredSplit(writes, groups, range.split(), new FlinkParquetWriters());
         }
         open.write(batch);
         if (batch.isLast() && range.lastOfSplit()) {
-            emitWhenWritten(open.finish());
+            UnitSplit split = range.split();
+            emitWhenWritten(new SplitDone(
+                    split.unit(), split.date(), split.index(), split.count(), open.finish(), Optional.empty()));
             open = null;
         }
     }

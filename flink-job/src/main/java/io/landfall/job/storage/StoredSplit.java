@@ -10,7 +10,6 @@ import io.landfall.contract.ledger.RowCounts;
 import io.landfall.job.landing.RecordRange;
 import io.landfall.job.parsing.RangeContext;
 import io.landfall.job.parsing.UnitSplit;
-import io.landfall.job.storage.SplitDone.FileResult;
 import io.landfall.job.storage.WriteBehind.PendingFile;
 import io.landfall.job.validation.RejectedRow;
 import io.landfall.job.validation.TypedBatch;
@@ -36,6 +35,7 @@ final class StoredSplit {
     private final WriteBehind writes;
     private final RowGroupPool groups;
     private final UnitSplit split;
+    private final QuarantinePart.Writers rejects;
     private final List<StoredFile> files = new ArrayList<>();
     private final List<TypedBatch> waiting = new ArrayList<>();
     private @Nullable OpenPart curated;
@@ -43,7 +43,8 @@ final class StoredSplit {
     private @Nullable OpenQuarantine quarantine;
     private @Nullable StoredFile file;
 
-    StoredSplit(WriteBehind writes, RowGroupPool groups, UnitSplit split) {
+    StoredSplit(WriteBehind writes, RowGroupPool groups, UnitSplit split, QuarantinePart.Writers rejects) {
+        this.rejects = rejects;
         this.writes = writes;
         this.groups = groups;
         this.split = split;
@@ -179,7 +180,7 @@ final class StoredSplit {
         OpenQuarantine open = quarantine;
         if (open == null) {
             PendingFile out = writes.create(Layout.quarantine(split.unit(), split.date(), split.index()));
-            open = new OpenQuarantine(out, new QuarantinePart(out, writes.configuration()));
+            open = new OpenQuarantine(out, new QuarantinePart(out, writes.configuration(), rejects));
             quarantine = open;
         }
         open.part().write(row, of.file);
@@ -191,7 +192,7 @@ final class StoredSplit {
     }
 
     /** Publishes the parts. The result must not be used before the queued writes are done. */
-    SplitDone finish() throws IOException {
+    List<FileResult> finish() throws IOException {
         Optional<Part> good = finish(curated);
         Optional<Part> over = finish(held);
         Optional<Part> bad = Optional.empty();
@@ -207,7 +208,7 @@ final class StoredSplit {
             }
             results.add(new FileResult(of.file, ranges, of.firstRejects));
         }
-        return new SplitDone(split.unit(), split.date(), split.index(), split.count(), results, Optional.empty());
+        return results;
     }
 
     private Optional<Part> finish(@Nullable OpenPart open) throws IOException {

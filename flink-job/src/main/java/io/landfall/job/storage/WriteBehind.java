@@ -4,13 +4,13 @@ import io.landfall.job.landing.Hdfs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
-import org.apache.flink.core.fs.FSDataOutputStream;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.Path;
 import org.jspecify.annotations.Nullable;
@@ -189,7 +189,7 @@ final class WriteBehind implements AutoCloseable {
     }
 
     /** A file under a temporary name. It ends by {@link #publish} or {@link #discard}; flushing and closing do nothing. */
-    final class PendingFile extends FSDataOutputStream {
+    final class PendingFile extends OutputStream {
         private final String path;
         private final Path temporary;
         private final ByteArrayOutputStream chunk = new ByteArrayOutputStream();
@@ -205,8 +205,7 @@ final class WriteBehind implements AutoCloseable {
             return path;
         }
 
-        @Override
-        public long getPos() {
+        long getPos() {
             return position;
         }
 
@@ -253,11 +252,6 @@ final class WriteBehind implements AutoCloseable {
         @Override
         public void flush() {
             // nothing reads the file before it is published
-        }
-
-        @Override
-        public void sync() {
-            // publish() does it
         }
 
         @Override

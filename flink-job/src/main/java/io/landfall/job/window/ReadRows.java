@@ -5,9 +5,9 @@ import io.landfall.contract.source.StreamWindow;
 import io.landfall.job.event.StateNames;
 import io.landfall.job.parsing.MessageRows;
 import io.landfall.job.parsing.SliceBatch;
-import io.landfall.job.preprocessing.PreprocessRows;
+import io.landfall.job.preprocessing.Preprocessing;
 import io.landfall.job.validation.TypedBatch;
-import io.landfall.job.validation.ValidateRows;
+import io.landfall.job.validation.Validation;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,8 +43,8 @@ final class ReadRows extends AbstractStreamOperator<Tuple3<String, Long, double[
 
     private transient DatasetContract contract;
     private transient WindowColumns columns;
-    private transient ValidateRows rules;
-    private transient PreprocessRows steps;
+    private transient Validation rules;
+    private transient Preprocessing steps;
     private transient TopicEnds ends;
     private transient TopicClock clock;
     private transient ListState<long[]> clockState;
@@ -82,8 +82,8 @@ final class ReadRows extends AbstractStreamOperator<Tuple3<String, Long, double[
     public void open() throws Exception {
         super.open();
         columns = new WindowColumns(contract);
-        rules = new ValidateRows();
-        steps = new PreprocessRows();
+        rules = new Validation();
+        steps = new Preprocessing();
         ends = new TopicEnds(broker, AppliedContract.topic(contract).topic());
         lines = new byte[1 << 16];
         waiting = new ArrayList<>();
@@ -142,7 +142,7 @@ final class ReadRows extends AbstractStreamOperator<Tuple3<String, Long, double[
     }
 
     private void emit(SliceBatch batch) {
-        TypedBatch rows = steps.map(rules.map(batch));
+        TypedBatch rows = steps.apply(rules.validate(batch));
         for (int n = 0; n < rows.selected(); n++) {
             int row = rows.selectedRow(n);
             TopicMessage message = waiting.get((int) batch.line(row) - 1);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.ArrivalRules.Checksum;
+import io.landfall.contract.layout.CompanionNames;
 import io.landfall.job.arrival.ArrivalNotice.CompanionFile;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
@@ -39,7 +40,7 @@ class CompanionsTest {
     @Test
     void theStemIsTheNameWithoutCompressionUpToItsLastDot() {
         assertThat(List.of("run.csv", "run.7.csv.gz", "run.zip", "run", "a.b.c", ".csv", "x.csv.ZST", "x.bz2"))
-                .extracting(FolderRules::stem)
+                .extracting(CompanionNames::dataStem)
                 .containsExactly("run", "run.7", "run", "run", "a.b", ".csv", "x", "x");
     }
 

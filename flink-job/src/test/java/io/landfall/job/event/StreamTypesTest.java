@@ -26,6 +26,7 @@ import io.landfall.job.parsing.ByReferenceTypeInfo;
 import io.landfall.job.parsing.QueueState;
 import io.landfall.job.parsing.RangeSplit;
 import io.landfall.job.parsing.SliceBatch;
+import io.landfall.job.storage.FileResult;
 import io.landfall.job.storage.SplitDone;
 import java.io.IOException;
 import java.time.Instant;
@@ -71,7 +72,7 @@ class StreamTypesTest {
                 List.of(claimed),
                 Optional.of(new Claim.Reprocess("id", 1, Optional.empty())));
         StageEvent result = event(new CommandResult("id", Outcome.DONE, "done"));
-        SplitDone.FileResult file = new SplitDone.FileResult(FILE, List.of(RESULT), List.of(new RejectedLine(7, "x")));
+        FileResult file = new FileResult(FILE, List.of(RESULT), List.of(new RejectedLine(7, "x")));
         Failure failure = new Failure("s", "r", "m");
         assertRoundTrip(ArrivalNotice.class, SETTLED);
         assertRoundTrip(ArrivalNotice.class, new ArrivalNotice.SettledFiles("climate", List.of(SETTLED, SETTLED)));

@@ -22,7 +22,7 @@ public final class ParsedText {
     /** The batch of a range that the ledger decides about. */
     public static SliceBatch closed(DatasetContract contract, List<String> header) throws IOException {
         UnitSplit split = context(contract, header, TIME).split();
-        try (BatchReader nothing = RangeReader.nothing(RangeContext.nothing(split, Optional.empty()))) {
+        try (BatchReader nothing = BatchReader.nothing(RangeContext.nothing(split, Optional.empty()))) {
             return nothing.next();
         }
     }

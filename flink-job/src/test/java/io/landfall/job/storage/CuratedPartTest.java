@@ -13,6 +13,7 @@ import io.landfall.job.landing.Hdfs;
 import io.landfall.job.parsing.ParsedText;
 import io.landfall.job.validation.RowValidator;
 import io.landfall.job.validation.TypedBatch;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.apache.flink.runtime.fs.hdfs.HadoopDataOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,8 +142,7 @@ class CuratedPartTest {
         List<String> others = new ArrayList<>(lines.subList(lines.size() / 3, lines.size()));
         Collections.reverse(others);
         for (List<String> rows : List.of(others, lines)) {
-            try (HadoopDataOutputStream out =
-                    new HadoopDataOutputStream(files.create(files.path(rows == lines ? name : "other-" + name)))) {
+            try (OutputStream out = files.create(files.path(rows == lines ? name : "other-" + name))) {
                 CuratedPart part = new CuratedPart(out, groups, contract);
                 for (int from = 0; from < rows.size(); from += BATCH_ROWS) {
                     List<String> some = rows.subList(from, Math.min(rows.size(), from + BATCH_ROWS));

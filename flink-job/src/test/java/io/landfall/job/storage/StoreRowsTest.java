@@ -1,24 +1,29 @@
 package io.landfall.job.storage;
 
-import static io.landfall.job.landing.ContractsOf.column;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.landfall.contract.dataset.ColumnType;
-import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.Part;
+import io.landfall.format.source.BytesOriginal;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.event.JsonTypeInformation;
-import io.landfall.job.landing.ContractsOf;
-import io.landfall.job.parsing.ParsedText;
-import io.landfall.job.validation.RowValidator;
+import io.landfall.job.landing.Corrections;
+import io.landfall.job.landing.LandedFile;
+import io.landfall.job.landing.LocalInspection;
+import io.landfall.job.parsing.LocalRows;
 import io.landfall.job.validation.TypedBatch;
+import io.landfall.job.validation.Validation;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.flink.api.common.serialization.SerializerConfigImpl;
 import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
 import org.apache.flink.streaming.util.OneInputStreamOperatorTestHarness;
@@ -29,7 +34,14 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("try") // the harness declares that closing throws any exception
 class StoreRowsTest {
     private static final DatasetContract CONTRACT =
-            ContractsOf.table(CsvDialect.DEFAULT, List.of(column("n", new ColumnType.Int64(), true)));
+            ContractReader.read("any.odcs.yaml", """
+            apiVersion: v3.1.0
+            kind: DataContract
+            id: any
+            version: 1.0.0
+            status: active
+            schema: [{name: rows, properties: [{name: count, logicalType: integer}]}]
+            """.getBytes(StandardCharsets.UTF_8));
 
     @Test
     void emitsTheResultOfAFinishedSplitBeforeACheckpoint(@TempDir Path root) throws Exception {
@@ -78,8 +90,11 @@ class StoreRowsTest {
         return task;
     }
 
-    private static StreamRecord<TypedBatch> goodAndBadRow() {
-        RowValidator validator = new RowValidator(CONTRACT.columns(), CONTRACT.csv());
-        return new StreamRecord<>(validator.validate(ParsedText.batch(CONTRACT, List.of("n"), "1\nx\n")));
+    private static StreamRecord<TypedBatch> goodAndBadRow() throws IOException {
+        BytesOriginal text = new BytesOriginal("count\n1\nx\n".getBytes(StandardCharsets.UTF_8));
+        LandedFile file = LocalInspection.inspect(CONTRACT, "any.csv", text, Instant.EPOCH, Map.of());
+        List<TypedBatch> batches = new ArrayList<>();
+        LocalRows.read(file, CONTRACT, text, Corrections.NONE, batch -> batches.add(new Validation().validate(batch)));
+        return new StreamRecord<>(batches.get(0));
     }
 }

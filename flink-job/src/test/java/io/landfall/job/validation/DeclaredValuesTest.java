@@ -14,7 +14,7 @@ import io.landfall.job.parsing.ParsedText;
 import io.landfall.job.parsing.RangeContext;
 import io.landfall.job.parsing.ReadRange;
 import io.landfall.job.parsing.SliceBatch;
-import io.landfall.job.preprocessing.PreprocessRows;
+import io.landfall.job.preprocessing.Preprocessing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -173,7 +173,7 @@ class DeclaredValuesTest {
                 "integer",
                 "{property: landfall.csv, value: {numberSymbols: ['$', '%', руб., '-'], thousandsSeparator: ' '}}");
         String values = "12\n$12\n-$ 12\n$-12\n12 %\n1 234 руб.\n12-\n12 руб.-\n$12 %\n--12\n$\n-12-\n12 руб\n";
-        TypedBatch batch = new ValidateRows().map(ParsedText.batch(contract, List.of("v"), values));
+        TypedBatch batch = new Validation().validate(ParsedText.batch(contract, List.of("v"), values));
         ColumnVector.Longs stored = (ColumnVector.Longs) batch.column(0);
         assertThat(batch.rejected())
                 .extracting(RejectedRow::value)
@@ -220,8 +220,8 @@ class DeclaredValuesTest {
     void theReasonNamesTheBoundAsItsZoneShowsIt() {
         DatasetContract contract = contract("timestamp, logicalTypeOptions: "
                 + "{format: 'dd.MM.yyyy HH:mm', defaultTimezone: Europe/Moscow, minimum: '01.01.2024 00:00'}");
-        TypedBatch batch = new ValidateRows()
-                .map(ParsedText.batch(contract, List.of("v"), "01.01.2024 00:00\n31.12.2023 23:59\n"));
+        TypedBatch batch = new Validation()
+                .validate(ParsedText.batch(contract, List.of("v"), "01.01.2024 00:00\n31.12.2023 23:59\n"));
         assertThat(batch.selected()).isOne();
         assertThat(batch.rejected())
                 .singleElement()
@@ -276,7 +276,7 @@ class DeclaredValuesTest {
         try (Container container = Container.open(new BytesOriginal(file), ContentLimits.DEFAULT)) {
             SliceBatch read = ReadRange.ofRecords(context, RecordReaders.open(contract, container, 0))
                     .get(0);
-            TypedBatch batch = new ValidateRows().map(read);
+            TypedBatch batch = new Validation().validate(read);
             ColumnVector.Longs values = (ColumnVector.Longs) batch.column(0);
             assertThat(batch.rejected()).extracting(RejectedRow::value).containsExactly("12.5");
             assertThat(List.of(values.value(0), values.value(1), values.value(3)))
@@ -295,10 +295,10 @@ class DeclaredValuesTest {
     void scalingAddsNoNoise() {
         DatasetContract contract =
                 contract("number", "{property: landfall.preprocess, value: [{step: scale, column: v, factor: 0.001}]}");
-        TypedBatch batch = new ValidateRows()
-                .map(ParsedText.batch(contract, List.of("v", ""), "3800,\n0.7,\n,\n1234567.890123456,\n"));
+        TypedBatch batch = new Validation()
+                .validate(ParsedText.batch(contract, List.of("v", ""), "3800,\n0.7,\n,\n1234567.890123456,\n"));
         ColumnVector.Doubles values =
-                (ColumnVector.Doubles) new PreprocessRows().map(batch).column(0);
+                (ColumnVector.Doubles) new Preprocessing().apply(batch).column(0);
         assertThat(List.of(values.value(0), values.value(1), values.value(3)))
                 .containsExactly(3.8, 0.0007, 1234.567890123456);
         assertThat(values.isMissing(2)).isTrue();
@@ -311,8 +311,8 @@ class DeclaredValuesTest {
 
     private static List<String> stored(String column, Instant arrivedAt, String... values) {
         DatasetContract contract = contract(column);
-        TypedBatch batch = new ValidateRows()
-                .map(ParsedText.arrived(arrivedAt, contract, List.of("v"), String.join("\n", values) + "\n"));
+        TypedBatch batch = new Validation()
+                .validate(ParsedText.arrived(arrivedAt, contract, List.of("v"), String.join("\n", values) + "\n"));
         List<String> stored = new ArrayList<>();
         ColumnVector.Longs longs = (ColumnVector.Longs) batch.column(0);
         for (int row = 0; row < values.length; row++) {

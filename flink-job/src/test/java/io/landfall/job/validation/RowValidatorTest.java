@@ -13,7 +13,7 @@ import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.dataset.PreprocessStep;
 import io.landfall.job.parsing.ParsedText;
-import io.landfall.job.preprocessing.PreprocessRows;
+import io.landfall.job.preprocessing.Preprocessing;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -41,7 +41,7 @@ class RowValidatorTest {
     @Test
     void letsTheBatchOfAClosedRangePass() throws Exception {
         DatasetContract contract = contract(RUSSIAN, List.of(NAME, COUNT, SPEED, KIND), List.of());
-        TypedBatch batch = new ValidateRows().map(ParsedText.closed(contract, HEADER));
+        TypedBatch batch = new Validation().validate(ParsedText.closed(contract, HEADER));
         assertThat(batch.isLast()).isTrue();
         assertThat(batch.rowsRead()).isZero();
         assertThat(batch.rejected()).isEmpty();
@@ -130,7 +130,7 @@ class RowValidatorTest {
                         new PreprocessStep.Scale("speed", new BigDecimal("3.6"), BigDecimal.ONE)));
         TypedBatch batch = new RowValidator(contract)
                 .validate(ParsedText.batch(contract, HEADER, "a;5;10;ток;\ntotal;9;20;ток;\nb;5;;ток;\n"));
-        TypedBatch done = new PreprocessRows().map(batch);
+        TypedBatch done = new Preprocessing().apply(batch);
         assertThat(done.selected()).isEqualTo(2);
         assertThat(done.rowsSkipped()).isEqualTo(1);
         assertThat(((ColumnVector.Doubles) done.column(2)).value(done.selectedRow(0)))

@@ -6,7 +6,7 @@ import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.job.parsing.MessageRows;
 import io.landfall.job.validation.TypedBatch;
-import io.landfall.job.validation.ValidateRows;
+import io.landfall.job.validation.Validation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -60,7 +60,7 @@ class WindowResultTest {
         List<Tuple3<String, Long, double[]>> rows = new ArrayList<>();
         byte[] lines = String.join("\n", messages).getBytes(StandardCharsets.UTF_8);
         MessageRows.read(contract, lines, lines.length, Instant.EPOCH, batch -> {
-            TypedBatch valid = new ValidateRows().map(batch);
+            TypedBatch valid = new Validation().validate(batch);
             for (int n = 0; n < valid.selected(); n++) {
                 int row = valid.selectedRow(n);
                 rows.add(Tuple3.of(columns.group(valid, row), columns.time(valid, row), columns.values(valid, row)));
