@@ -14,6 +14,7 @@
     <module>contract</module>
     <module>samples/generator</module>
     <module>formats</module>
+    <module>engine</module>
     <module>flink-job</module>
     <module>report-job</module>
     <module>publish</module>
@@ -151,6 +152,11 @@
       <dependency>
         <groupId>io.landfall</groupId>
         <artifactId>landfall-formats</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.landfall</groupId>
+        <artifactId>landfall-engine</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

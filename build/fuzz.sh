@@ -3,7 +3,7 @@
 set -euo pipefail
 
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
-seeds="$root/flink-job/src/test/resources/fuzz"
+seeds="$root/engine/src/test/resources/fuzz"
 work="$root/target/fuzz"
 java="${java:-java}"
 minutes=10
@@ -43,8 +43,8 @@ done
 if [ ${#targets[@]} -eq 0 ]; then read -r -a targets <<<"$(ls "$seeds" | tr "\n" " ")"; fi
 
 echo "Building what is fuzzed."
-(cd "$root" && mvn -B -q -Dquick -Dstyle.color=never -Pfuzz -pl flink-job -am test-compile)
-classes="$root/flink-job/target/test-classes:$root/flink-job/target/classes:$(cat "$root/flink-job/target/fuzz.classpath")"
+(cd "$root" && mvn -B -q -Dquick -Dstyle.color=never -Pfuzz -pl engine -am test-compile)
+classes="$root/engine/target/test-classes:$root/engine/target/classes:$(cat "$root/engine/target/fuzz.classpath")"
 
 count() { find "$1" -maxdepth 1 -name "$2" -type f | wc -l; }
 
@@ -58,13 +58,13 @@ for target in "${targets[@]}"; do
   before="$(count "$found" '*-*')"
   # The target's own check of a second takes the processor's time; -timeout is for what never ends.
   nice -n 5 "$java" -Xmx900m -XX:+UseSerialGC "-Dlandfall.fuzz.target=$target" "-Dlandfall.fuzz.slow=$slow" \
-    -cp "$classes" com.code_intelligence.jazzer.Jazzer --target_class=io.landfall.job.fuzz.Fuzz \
+    -cp "$classes" com.code_intelligence.jazzer.Jazzer --target_class=io.landfall.engine.fuzz.Fuzz \
     '--instrumentation_includes=io.landfall.**' "--reproducer_path=$found" "$corpus" "$seeds/$target" \
     -max_total_time=$((minutes * 60)) -rss_limit_mb=1800 -timeout=60 -max_len=4096 -print_final_stats=1 \
     "-artifact_prefix=$found/" >"$log" 2>&1 || true
   # Counting makes a target many times slower: what looked slow is taken again as it is.
   if [ "$(count "$slow" 'slow-*')" -gt 0 ]; then
-    "$java" -Xmx900m "-Dlandfall.fuzz.target=$target" -cp "$classes" io.landfall.job.fuzz.Fuzz "$slow"/slow-* \
+    "$java" -Xmx900m "-Dlandfall.fuzz.target=$target" -cp "$classes" io.landfall.engine.fuzz.Fuzz "$slow"/slow-* \
       >"$slow/log" 2>&1 || cp "$slow"/slow-* "$found/"
     rm -f "$slow"/slow-*
   fi

@@ -29,6 +29,10 @@
       <artifactId>landfall-formats</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.landfall</groupId>
+      <artifactId>landfall-engine</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.cloudevents</groupId>
       <artifactId>cloudevents-kafka</artifactId>
     </dependency>
@@ -139,11 +143,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.apache.logging.log4j</groupId>
       <artifactId>log4j-slf4j2-impl</artifactId>
       <scope>test</scope>
@@ -221,42 +220,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- What ./landfall fuzz runs: Jazzer, and the classpath of what is fuzzed. The ordinary build knows neither. -->
-    <profile>
-      <id>fuzz</id>
-      <dependencies>
-        <dependency>
-          <groupId>com.code-intelligence</groupId>
-          <artifactId>jazzer</artifactId>
-          <version>${jazzer.version}</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>fuzz-classpath</id>
-                <phase>test-compile</phase>
-                <goals>
-                  <goal>build-classpath</goal>
-                </goals>
-                <configuration>
-                  <outputFile>${project.build.directory}/fuzz.classpath</outputFile>
-                  <!-- Jazzer looks through every jar when it starts; nothing that is fuzzed needs these. -->
-                  <excludeGroupIds>io.netty,org.apache.zookeeper,org.apache.curator,org.testcontainers,com.github.docker-java,org.duckdb,com.tngtech.archunit,org.junit.jupiter,org.junit.platform,org.junit.vintage,org.assertj,org.apache.logging.log4j,org.apache.poi,org.apache.kafka</excludeGroupIds>
-                  <excludeArtifactIds>hadoop-client-minicluster,flink-runtime,flink-streaming-java,flink-test-utils,flink-table-common,flink-table-api-java,flink-rpc-core,flink-rpc-akka-loader,flink-connector-kafka,flink-statebackend-rocksdb,frocksdbjni,flink-clients,flink-datastream,icu4j,byte-buddy</excludeArtifactIds>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

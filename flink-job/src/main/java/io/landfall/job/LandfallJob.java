@@ -14,7 +14,7 @@ import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.control.CommandSource;
 import io.landfall.job.event.EventSink;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.migration.Migration;
 import io.landfall.job.parsing.RawSource;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import io.landfall.job.arrival.InboxSource;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.event.StateNames;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.parsing.RawSource;
 import java.io.IOException;
 import java.io.InputStream;

@@ -15,7 +15,7 @@ import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.ClaimedFile;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

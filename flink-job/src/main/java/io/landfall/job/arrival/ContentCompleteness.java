@@ -1,5 +1,7 @@
 package io.landfall.job.arrival;
 
+import io.landfall.format.source.FirstBytes;
+import io.landfall.format.source.RandomAccessBytes;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.CsvDialect.Trailer;
 import io.landfall.contract.dataset.FileFormat;

@@ -1,5 +1,7 @@
 package io.landfall.job.arrival;
 
+import io.landfall.engine.inspection.ChecksumFile;
+import io.landfall.format.source.RandomAccessBytes;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.message.Message;

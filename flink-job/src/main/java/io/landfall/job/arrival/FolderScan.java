@@ -1,5 +1,6 @@
 package io.landfall.job.arrival;
 
+import io.landfall.engine.inspection.ChecksumFile;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.message.Message;

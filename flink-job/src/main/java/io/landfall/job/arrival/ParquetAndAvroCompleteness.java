@@ -1,5 +1,6 @@
 package io.landfall.job.arrival;
 
+import io.landfall.format.source.RandomAccessBytes;
 import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;

@@ -1,5 +1,6 @@
 package io.landfall.job.contracts;
 
+import io.landfall.engine.draft.ContractDraft;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.message.Message;
 import java.io.BufferedReader;

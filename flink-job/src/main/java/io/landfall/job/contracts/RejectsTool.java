@@ -3,7 +3,7 @@ package io.landfall.job.contracts;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.job.correction.ExportRejects;
 import io.landfall.job.correction.ExportRejects.Written;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

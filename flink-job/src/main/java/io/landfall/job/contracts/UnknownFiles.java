@@ -1,5 +1,10 @@
 package io.landfall.job.contracts;
 
+import io.landfall.engine.draft.ChosenAnswers;
+import io.landfall.engine.draft.CleanNames;
+import io.landfall.engine.draft.ContractDraft;
+import io.landfall.engine.draft.FileKind;
+import io.landfall.engine.draft.SimilarContract;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.ArrivalState;
 import io.landfall.contract.event.EventData.FileArrived;
@@ -13,7 +18,7 @@ import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.arrival.FileNameCodec;
 import io.landfall.job.config.JobContracts;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.LostFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.job.config.JobContracts;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.MoveIntoFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -12,7 +12,7 @@ import io.landfall.job.event.LedgerEvents;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.FailUnit;
 import io.landfall.job.landing.FileHistory;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;

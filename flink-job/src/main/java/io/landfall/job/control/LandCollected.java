@@ -10,7 +10,7 @@ import io.landfall.contract.source.CollectedInputs;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.ClaimCollected;
 import io.landfall.job.landing.Claims;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.util.List;
 

@@ -8,7 +8,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.correction.ExportRejects;
 import io.landfall.job.landing.FileHistory;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.store.ProposedContract;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.LostFile;
 import java.io.IOException;
 import java.util.List;

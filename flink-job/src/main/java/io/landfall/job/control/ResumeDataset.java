@@ -2,7 +2,7 @@ package io.landfall.job.control;
 
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 
 /** {@code resume}: hands out the files of a dataset again. Works for one whose contract is gone, too. */

@@ -7,9 +7,9 @@ import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.FileHistory;
-import io.landfall.job.landing.Hdfs;
-import io.landfall.job.landing.PinnedContracts;
-import io.landfall.job.storage.ReadSample;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.PinnedContracts;
+import io.landfall.engine.storage.ReadSample;
 import java.io.IOException;
 
 /** {@code sample}: writes the first stored rows of a file where the web page reads them. */

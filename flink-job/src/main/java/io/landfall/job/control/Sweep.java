@@ -2,7 +2,7 @@ package io.landfall.job.control;
 
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
-import io.landfall.job.landing.Hdfs.Child;
+import io.landfall.engine.hdfs.Hdfs.Child;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

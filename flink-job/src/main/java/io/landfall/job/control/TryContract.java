@@ -3,8 +3,8 @@ package io.landfall.job.control;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
-import io.landfall.job.contracts.ContractEffects;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.trial.ContractEffects;
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 
 /** {@code try}: says what the contract in force would change for the newest files, which earlier ones may have judged. */

@@ -12,7 +12,7 @@ import io.landfall.job.config.JobContracts;
 import io.landfall.job.event.LedgerEvents;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.FileHistory;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.ReprocessFile;
 import io.landfall.job.landing.ReprocessFile.NotPossibleException;
 import io.landfall.job.landing.WriteLedger;

@@ -5,7 +5,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.text.FormulaEscape;
 import io.landfall.job.correction.RejectedRecords.Reject;
-import io.landfall.job.validation.RejectedRow;
+import io.landfall.engine.validation.RejectedRow;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobSettings;
 import java.util.Collection;
 import java.util.concurrent.ExecutorService;

@@ -1,5 +1,6 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.source.CollectedInput;

@@ -1,5 +1,7 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.hdfs.Hashes;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;

@@ -1,5 +1,6 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.contract.dataset.ArrivalRules.After;
 import io.landfall.contract.event.EventData.FileCleared;
 import io.landfall.contract.event.StageEvent;

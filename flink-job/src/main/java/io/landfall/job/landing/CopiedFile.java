@@ -1,5 +1,6 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.inspection.Inspection;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry.Failure;

@@ -1,5 +1,8 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.hdfs.Hashes;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.Witness;
 import io.landfall.job.landing.InboxReader.InaccessibleException;
 import io.landfall.job.landing.InboxReader.MountException;
 import io.landfall.job.landing.Inputs.Input;

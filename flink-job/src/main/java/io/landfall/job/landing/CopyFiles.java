@@ -1,5 +1,10 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.hdfs.Hashes;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.InspectContent;
+import io.landfall.engine.inspection.Inspection;
+import io.landfall.engine.inspection.ScanInPassing;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;

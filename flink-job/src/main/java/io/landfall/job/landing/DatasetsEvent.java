@@ -1,5 +1,7 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.event.EventData.Dataset;

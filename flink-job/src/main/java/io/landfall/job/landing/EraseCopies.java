@@ -1,5 +1,7 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.Manifest;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.KeptCompanion;

@@ -1,5 +1,6 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,5 +1,9 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.inspection.CompanionParameters;
+import io.landfall.engine.hdfs.Hashes;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.Witness;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.KeptCompanion;

@@ -1,5 +1,13 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.InspectContent;
+import io.landfall.engine.inspection.Inspection;
+import io.landfall.engine.inspection.LandedFile;
+import io.landfall.engine.inspection.Manifest;
+import io.landfall.engine.hdfs.PinnedContracts;
+import io.landfall.format.csv.RecordRange;
+import io.landfall.engine.inspection.SqlInputs;
 import io.landfall.contract.dataset.ArrivalRules.Checksum;
 import io.landfall.contract.dataset.ArrivalRules.Duplicates;
 import io.landfall.contract.dataset.DatasetContract;
@@ -20,7 +28,7 @@ import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.event.LedgerEvents;
 import io.landfall.job.landing.InboxReader.InaccessibleException;
-import io.landfall.job.landing.Manifest.Split;
+import io.landfall.engine.inspection.Manifest.Split;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.time.Clock;

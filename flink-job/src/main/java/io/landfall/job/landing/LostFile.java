@@ -1,5 +1,6 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.hdfs.Hdfs;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.json.Json;

@@ -1,6 +1,9 @@
 package io.landfall.job.landing;
 
-import io.landfall.job.landing.Manifest.Split;
+import io.landfall.engine.inspection.LandedFile;
+import io.landfall.engine.inspection.Manifest;
+import io.landfall.format.csv.RecordRange;
+import io.landfall.engine.inspection.Manifest.Split;
 import java.util.ArrayList;
 import java.util.List;
 

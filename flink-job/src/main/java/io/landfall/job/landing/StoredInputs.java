@@ -1,5 +1,7 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.hdfs.Hashes;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;

@@ -1,5 +1,6 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.hdfs.Hashes;
 import io.landfall.contract.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.landfall.job.landing;
 
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;

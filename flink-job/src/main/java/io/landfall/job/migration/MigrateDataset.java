@@ -15,7 +15,7 @@ import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.ClaimedFile;
 import io.landfall.job.landing.FileHistory;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.Landing;
 import io.landfall.job.landing.StoredInputs;
 import io.landfall.job.landing.WriteLedger;

@@ -1,15 +1,20 @@
 package io.landfall.job.parsing;
 
+import io.landfall.engine.parsing.BatchPool;
+import io.landfall.engine.parsing.BatchReader;
+import io.landfall.engine.parsing.RangeContext;
+import io.landfall.engine.parsing.SplitReader;
+import io.landfall.engine.parsing.UnitSplit;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.job.config.JobSettings;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.LostFile;
-import io.landfall.job.landing.Manifest;
-import io.landfall.job.landing.Manifest.Split;
-import io.landfall.job.landing.PinnedContracts;
+import io.landfall.engine.inspection.Manifest;
+import io.landfall.engine.inspection.Manifest.Split;
+import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.job.landing.QueuePointer;
 import io.landfall.job.landing.RecentManifests;
 import java.io.IOException;

@@ -1,5 +1,8 @@
 package io.landfall.job.parsing;
 
+import io.landfall.engine.parsing.BatchPool;
+import io.landfall.engine.parsing.BatchReader;
+import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.contract.layout.UnitRef;
 import java.io.IOException;
 import java.util.ArrayList;

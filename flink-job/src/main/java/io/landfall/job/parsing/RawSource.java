@@ -1,5 +1,6 @@
 package io.landfall.job.parsing;
 
+import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.event.JsonVersionedSerializer;
 import io.landfall.job.event.SavedState;

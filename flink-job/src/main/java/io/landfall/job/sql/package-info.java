@@ -1,4 +1,4 @@
-/** The SQL of contracts, which goes over the typed rows of a file in a process of its own. */
+/** A main class of release 1.0. */
 @NullMarked
 package io.landfall.job.sql;
 

@@ -1,5 +1,6 @@
 package io.landfall.job.storage;
 
+import io.landfall.engine.storage.FileResult;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry.Failure;

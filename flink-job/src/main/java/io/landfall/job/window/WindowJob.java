@@ -7,7 +7,7 @@ import io.landfall.contract.settings.Settings;
 import io.landfall.contract.source.StreamWindow;
 import io.landfall.contract.source.TopicSource;
 import io.landfall.job.config.FlinkOptions;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;

@@ -7,7 +7,7 @@ import io.landfall.contract.event.EventData.FileArrived;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.config.JobContracts;
-import io.landfall.job.landing.Hdfs;
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,0 +1,47 @@
+package io.landfall.engine.draft;
+
+/**
+ * A drafted column.
+ *
+ * @param name its name in Parquet
+ * @param header its header in the file; empty if it has none
+ * @param position number of its field from 1 if the header does not identify it, else 0
+ * @param unit unit of measure from the header; empty if there is none
+ * @param type its type
+ * @param required whether every row has a value
+ * @param remark what was seen, for people; empty if there is nothing to say
+ * @param values what distinguishes them
+ */
+record ColumnDraft(
+        String name,
+        String header,
+        int position,
+        String unit,
+        DeclaredType type,
+        boolean required,
+        String remark,
+        Values values) {
+
+    /** What is special about the values of a column. */
+    enum Values {
+        /** Nothing. */
+        ANY,
+        /** Each is there once. */
+        UNIQUE,
+        /** A few texts, each of them often. */
+        CHOICES
+    }
+
+    /**
+     * A type as a contract declares it.
+     *
+     * @param logicalType such as {@code number}
+     * @param format pattern of a date or timestamp; empty for the default
+     * @param language of month names; empty for the default
+     */
+    record DeclaredType(String logicalType, String format, String language) {
+        static DeclaredType of(String logicalType) {
+            return new DeclaredType(logicalType, "", "");
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.landfall.engine.draft;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.landfall.contract.message.Message;
+import io.landfall.format.json.JsonRecordDecoder;
+import io.landfall.format.record.RecordSink;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Collects the names of all fields in JSON records. Those of nested objects are paths, such as {@code address.city}. */
+final class JsonFields implements RecordSink {
+    private static final int DEEPEST = 5;
+
+    /** More names are the keys of a map, not fields. */
+    private static final int MOST = 1_000;
+
+    /** Whether each field had a value. */
+    private final Map<String, Boolean> nested = new LinkedHashMap<>();
+
+    private final Map<String, Boolean> top = new LinkedHashMap<>();
+
+    /** The names in the order in which they came. */
+    List<String> names() {
+        if (nested.size() > MOST) {
+            return List.copyOf(top.keySet());
+        }
+        List<String> names = new ArrayList<>();
+        nested.forEach((name, hasValue) -> {
+            boolean isEmptyObject =
+                    !hasValue && nested.keySet().stream().anyMatch(other -> other.startsWith(name + "."));
+            if (!isEmptyObject) {
+                names.add(name);
+            }
+        });
+        return names;
+    }
+
+    @Override
+    public boolean isFull() {
+        return false;
+    }
+
+    @Override
+    public void begin(long line) {
+        // only the raw record counts
+    }
+
+    @Override
+    public void value(int field, byte[] utf8, int offset, int length) {
+        // only the raw record counts
+    }
+
+    @Override
+    public void end(byte[] raw, int offset, int length) {
+        try (JsonParser parser = JsonRecordDecoder.factory().createParser(raw, offset, length)) {
+            if (parser.nextToken() == JsonToken.START_OBJECT) {
+                object(parser, "", 1);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("a record was read before", e);
+        }
+    }
+
+    private void object(JsonParser parser, String path, int depth) throws IOException {
+        while (parser.nextToken() == JsonToken.FIELD_NAME) {
+            String name = path + parser.currentName();
+            JsonToken value = parser.nextToken();
+            if (depth == 1) {
+                top.put(name, true);
+            }
+            if (value == JsonToken.START_OBJECT && depth < DEEPEST && nested.size() <= MOST) {
+                object(parser, name + ".", depth + 1);
+            } else {
+                nested.merge(name, value != JsonToken.VALUE_NULL, Boolean::logicalOr);
+                parser.skipChildren();
+            }
+        }
+    }
+
+    @Override
+    public void malformed(long line, String rule, Message reason, byte[] raw, int offset, int length) {
+        // the trial of the draft reports it
+    }
+}

@@ -1,0 +1,21 @@
+package io.landfall.engine.draft;
+
+import io.landfall.contract.message.Message;
+import java.util.List;
+
+/** Answers what a file alone can't answer. */
+@FunctionalInterface
+public interface Questions {
+    /**
+     * Chooses one of the answers.
+     *
+     * @param preselected index of the most likely answer
+     * @return index of the chosen answer
+     */
+    int choose(Message question, List<Message> answers, int preselected);
+
+    /** The name that somebody wants for a column, in the place of the one that its header gives. */
+    default String name(String column) {
+        return column;
+    }
+}

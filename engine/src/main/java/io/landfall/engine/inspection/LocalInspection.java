@@ -1,0 +1,45 @@
+package io.landfall.engine.inspection;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.format.source.Original;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Inspects a file outside of HDFS, with the same result as landing. */
+public final class LocalInspection {
+    private LocalInspection() {}
+
+    /**
+     * The file as landing would describe it, with one range for each text or table in it.
+     *
+     * @param name its path below the dataset's folder
+     * @param arrivedAt decides the century of two-digit years
+     * @param parameters values of its companions
+     * @throws io.landfall.format.source.UnreadableFileException if it is not what the contract says
+     */
+    public static LandedFile inspect(
+            DatasetContract contract, String name, Original original, Instant arrivedAt, Map<String, String> parameters)
+            throws IOException {
+        Inspection inspection = new InspectContent(contract, Long.MAX_VALUE).inspect(original);
+        return new LandedFile(
+                new FileRef(contract.dataset(), FileRef.idOf(contract.dataset(), name), 1, name),
+                original.length(),
+                arrivedAt,
+                arrivedAt,
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                inspection.charset(),
+                inspection.header(),
+                inspection.entries(),
+                inspection.ranges(),
+                inspection.notes(),
+                List.of(),
+                parameters);
+    }
+}

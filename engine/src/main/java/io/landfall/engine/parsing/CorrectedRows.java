@@ -1,0 +1,53 @@
+package io.landfall.engine.parsing;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.engine.inspection.Corrections;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads a range with its corrected rows in place of those in the file. */
+final class CorrectedRows implements BatchReader {
+    private final BatchReader reader;
+    private final Corrections corrections;
+    private final List<String> columns;
+    private final Charset charset;
+
+    private CorrectedRows(BatchReader reader, RangeContext context, Corrections corrections) {
+        this.reader = reader;
+        this.corrections = corrections;
+        this.columns = context.contract().columns().stream().map(Column::name).toList();
+        this.charset = Charset.forName(context.dialect().charset());
+    }
+
+    /** The reader itself if there are no corrections. */
+    static BatchReader of(BatchReader reader, RangeContext context, Corrections corrections) {
+        return corrections.rows().isEmpty() ? reader : new CorrectedRows(reader, context, corrections);
+    }
+
+    @Override
+    public SliceBatch next() throws IOException {
+        SliceBatch batch = reader.next();
+        long first = batch.firstRow();
+        Map<Integer, List<byte[]>> texts = new HashMap<>();
+        corrections
+                .rows()
+                .subMap(first, first + batch.rows())
+                .forEach((row, fields) -> texts.put(
+                        (int) (row - first),
+                        columns.stream()
+                                .map(column -> fields.getOrDefault(column, "").getBytes(charset))
+                                .toList()));
+        if (!texts.isEmpty()) {
+            batch.replace(texts);
+        }
+        return batch;
+    }
+
+    @Override
+    public void close() throws IOException {
+        reader.close();
+    }
+}

@@ -1,0 +1,74 @@
+package io.landfall.engine.parsing;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.format.container.Container;
+import io.landfall.format.source.ContentLimits;
+import io.landfall.format.source.Original;
+import io.landfall.engine.inspection.Corrections;
+import io.landfall.engine.inspection.LandedFile;
+import io.landfall.format.csv.RecordRange;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Parses a file outside of HDFS, with the same result as for a landed one. */
+public final class LocalRows {
+    private LocalRows() {}
+
+    /**
+     * Passes all batches of the file to a consumer. A batch is valid until the consumer returns.
+     *
+     * @param corrections rows to read in place of those in the file
+     */
+    public static void read(
+            LandedFile file,
+            DatasetContract contract,
+            Original original,
+            Corrections corrections,
+            Consumer<SliceBatch> consumer)
+            throws IOException {
+        read(file, contract, original, corrections, range -> true, consumer);
+    }
+
+    /**
+     * Passes all batches of some ranges to a consumer.
+     *
+     * @param wanted whether a range is read; asked when the ones before it were
+     */
+    public static void read(
+            LandedFile file,
+            DatasetContract contract,
+            Original original,
+            Corrections corrections,
+            Predicate<RecordRange> wanted,
+            Consumer<SliceBatch> consumer)
+            throws IOException {
+        UnitSplit split = new UnitSplit(UnitRef.of(file.file()), LocalDate.EPOCH, 0, 1, false);
+        BatchPool pool = new BatchPool();
+        try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
+            for (RecordRange range : file.ranges()) {
+                if (!wanted.test(range)) {
+                    continue;
+                }
+                RangeContext context = RangeContext.of(
+                        split,
+                        file,
+                        range,
+                        contract,
+                        range.index() == file.ranges().size() - 1);
+                try (BatchReader reader = NameColumns.of(
+                        CorrectedRows.of(SplitReader.open(context, container, pool), context, corrections), context)) {
+                    boolean more = true;
+                    while (more) {
+                        SliceBatch batch = reader.next();
+                        consumer.accept(batch);
+                        more = !batch.isLast();
+                        pool.giveBack(batch);
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.landfall.engine.parsing;
+
+import io.landfall.contract.dataset.Column;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Gives the columns whose value stands in the file's name that value in every row. */
+final class NameColumns implements BatchReader {
+    private final BatchReader reader;
+    private final Map<Integer, byte[]> values;
+
+    private NameColumns(BatchReader reader, Map<Integer, byte[]> values) {
+        this.reader = reader;
+        this.values = values;
+    }
+
+    /** The reader itself if there are no such columns. */
+    static BatchReader of(BatchReader reader, RangeContext context) {
+        Map<Integer, byte[]> values = new HashMap<>();
+        List<Column> columns = context.contract().columns();
+        for (int i = 0; i < columns.size(); i++) {
+            Optional<String> value =
+                    columns.get(i).valueIn(context.file().file().name());
+            if (value.isPresent()) {
+                values.put(
+                        i,
+                        value.get().getBytes(Charset.forName(context.dialect().charset())));
+            }
+        }
+        return values.isEmpty() ? reader : new NameColumns(reader, values);
+    }
+
+    @Override
+    public SliceBatch next() throws IOException {
+        SliceBatch batch = reader.next();
+        batch.fill(values);
+        return batch;
+    }
+
+    @Override
+    public void close() throws IOException {
+        reader.close();
+    }
+}

@@ -1,0 +1,145 @@
+package io.landfall.engine.parsing;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.ledger.KeptCompanion;
+import io.landfall.contract.ledger.RawCopy;
+import io.landfall.format.RecordReaders;
+import io.landfall.format.container.Container;
+import io.landfall.format.source.BytesOriginal;
+import io.landfall.format.source.ContentLimits;
+import io.landfall.format.source.Original;
+import io.landfall.format.text.TextCharset;
+import io.landfall.engine.inspection.Corrections;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.HdfsStream;
+import io.landfall.engine.inspection.LandedFile;
+import io.landfall.engine.inspection.Manifest.FileRange;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the ranges of a split one after the other. Those that lie in one file on HDFS share its stream. */
+public final class SplitReader implements BatchReader {
+    /** A copy in a tar is no longer than this; formats with a directory are read here and there. */
+    private static final long MOST_IN_MEMORY = 16 << 20;
+
+    private final Hdfs hdfs;
+    private final BatchPool pool;
+    private final Deque<RangeContext> ranges = new ArrayDeque<>();
+    private String openPath = "";
+    private @Nullable HdfsStream copies;
+    private @Nullable LandedFile unpacked;
+    private @Nullable Container container;
+    private @Nullable BatchReader current;
+
+    public SplitReader(Hdfs hdfs, BatchPool pool, UnitSplit split, List<FileRange> ranges, DatasetContract contract) {
+        this.hdfs = hdfs;
+        this.pool = pool;
+        for (int i = 0; i < ranges.size(); i++) {
+            FileRange range = ranges.get(i);
+            this.ranges.add(RangeContext.of(split, range.file(), range.range(), contract, i == ranges.size() - 1));
+        }
+    }
+
+    @Override
+    public SliceBatch next() throws IOException {
+        BatchReader reader = current;
+        if (reader == null) {
+            reader = open(ranges.removeFirst());
+            current = reader;
+        }
+        SliceBatch batch = reader.next();
+        if (batch.isLast()) {
+            reader.close();
+            current = null;
+        }
+        return batch;
+    }
+
+    private BatchReader open(RangeContext context) throws IOException {
+        Optional<KeptCompanion> corrections = context.file().corrections();
+        BatchReader rows = corrections.isEmpty()
+                ? asItCame(context)
+                : CorrectedRows.of(asItCame(context), context, Corrections.read(hdfs, corrections));
+        return NameColumns.of(rows, context);
+    }
+
+    private BatchReader asItCame(RangeContext context) throws IOException {
+        RawCopy copy = context.file().raw().orElseThrow(NoSuchElementException::new);
+        if (context.isAsItLies()) {
+            long start = copy.offset() + context.range().start();
+            return new DelimitedReader(context, stream(copy.path()).from(start), pool);
+        }
+        return open(context, container(context.file(), copy), pool);
+    }
+
+    /** Opens a range of a file that is read through its container. */
+    static BatchReader open(RangeContext context, Container container, BatchPool pool) throws IOException {
+        int entry = context.file().entries().get(context.range().entry()).number();
+        if (!context.isDelimited()) {
+            return new TableReader(context, RecordReaders.open(context.contract(), container, entry));
+        }
+        InputStream text =
+                TextCharset.utf8(container.open(entry), context.file().charset());
+        text.skipNBytes(context.range().start());
+        return new DelimitedReader(context, text, pool);
+    }
+
+    private HdfsStream stream(String path) throws IOException {
+        HdfsStream open = copies;
+        if (open == null || !path.equals(openPath)) {
+            if (open != null) {
+                open.close();
+            }
+            open = hdfs.pieces(path);
+            copies = open;
+            openPath = path;
+        }
+        return open;
+    }
+
+    private Container container(LandedFile file, RawCopy copy) throws IOException {
+        Container open = container;
+        if (open == null || !file.equals(unpacked)) {
+            if (open != null) {
+                open.close();
+            }
+            boolean inMemory = copy.offset() > 0 && file.bytes() <= MOST_IN_MEMORY;
+            Original original = inMemory
+                    ? new BytesOriginal(hdfs.read(copy.path(), copy.offset(), Math.toIntExact(file.bytes())))
+                    : hdfs.original(copy, file.bytes());
+            open = Container.open(original, ContentLimits.DEFAULT);
+            container = open;
+            unpacked = file;
+        }
+        return open;
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            if (current != null) {
+                current.close();
+            }
+        } finally {
+            closeFiles();
+        }
+    }
+
+    private void closeFiles() throws IOException {
+        try {
+            if (container != null) {
+                container.close();
+            }
+        } finally {
+            if (copies != null) {
+                copies.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,190 @@
+package io.landfall.engine.sql;
+
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.Part;
+import io.landfall.contract.ledger.RangeResult;
+import io.landfall.contract.ledger.RejectedLine;
+import io.landfall.engine.inspection.Corrections;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.Manifest;
+import io.landfall.format.csv.RecordRange;
+import io.landfall.engine.parsing.LocalRows;
+import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.engine.sql.SqlAnswer.Stored;
+import io.landfall.engine.storage.ComputedParts;
+import io.landfall.engine.storage.ComputedParts.Taker;
+import io.landfall.engine.storage.FileResult;
+import io.landfall.engine.validation.RejectedRow;
+import io.landfall.engine.validation.RejectedRow.Fault;
+import io.landfall.engine.validation.RowTexts;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Brings the rows that came of a file to HDFS, and finds out what became of each row of its ranges. */
+final class ComputedRows {
+    private static final int FIRST = 3;
+
+    private final Hdfs hdfs;
+    private final TypedFile file;
+    private final Consumer<RejectedRow> seen;
+    private final long[] firstRows;
+    private final List<OfRange> ranges;
+    private final List<RejectedLine> first;
+
+    /** Takes each rejected row to a consumer, too. */
+    ComputedRows(Hdfs hdfs, TypedFile file, Consumer<RejectedRow> seen) throws IOException {
+        this.hdfs = hdfs;
+        this.file = file;
+        this.seen = seen;
+        this.firstRows =
+                file.landed().ranges().stream().mapToLong(RecordRange::firstRow).toArray();
+        this.ranges =
+                file.landed().ranges().stream().map(range -> new OfRange()).toList();
+        this.first = new ArrayList<>(file.result().firstRejects());
+    }
+
+    /** Numbers of the rows of a range. */
+    private static final class OfRange {
+        private final Map<String, Long> rejectsByRule = new TreeMap<>();
+        private final List<Part> stored = new ArrayList<>();
+        private long rejected;
+    }
+
+    /** What became of the file. */
+    FileResult result(Path folder, SqlAnswer answer, int number) throws IOException {
+        Manifest manifest = file.manifest();
+        ComputedParts written = new ComputedParts(hdfs, file.ref());
+        List<Part> made = new ArrayList<>();
+        Path rejects = folder.resolve(SqlProcess.REJECTED);
+        if (Files.exists(rejects) && Files.size(rejects) > 0) {
+            String path = Layout.quarantine(manifest.unit(), manifest.date(), number);
+            made.add(written.quarantine(taker -> eachRejected(rejects, taker), path));
+        }
+        List<Part> parts = IntStream.range(0, answer.stored().size())
+                .parallel()
+                .mapToObj(index -> copy(written, folder, answer.stored().get(index), number))
+                .toList();
+        for (int index = 0; index < parts.size(); index++) {
+            Part curated = parts.get(index);
+            for (int range = 0; range < firstRows.length; range++) {
+                long rows = answer.stored().get(index).rows().get(range);
+                if (rows > 0) {
+                    ranges.get(range).stored.add(new Part(curated.kind(), curated.path(), rows, curated.bytes()));
+                }
+            }
+        }
+        List<Part> tables = new ArrayList<>();
+        for (String table : file.sql().tables()) {
+            tables.add(written.copy(
+                    Part.Kind.TABLE,
+                    folder.resolve(SqlProcess.table(table)),
+                    Layout.table(manifest.unit(), manifest.date(), number, table)));
+        }
+        first.sort(Comparator.comparingLong(RejectedLine::line));
+        return new FileResult(
+                file.ref(),
+                results(made, tables),
+                first.subList(0, Math.min(FIRST, first.size())),
+                file.result().failure(),
+                answer.warnings());
+    }
+
+    private Part copy(ComputedParts written, Path folder, Stored stored, int number) {
+        Manifest manifest = file.manifest();
+        String path = Layout.curated(manifest.unit(), manifest.date(), number + stored.index());
+        Path computed = folder.resolve(SqlProcess.result(stored.index()));
+        try {
+            return stored.columns().isEmpty()
+                    ? written.copy(Part.Kind.CURATED, computed, path)
+                    : written.beside(
+                            folder.resolve(SqlProcess.typed(stored.index())), computed, stored.columns(), path);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Each range names the new parts that hold some of its rows, with as many rows as it has there. Further tables are of the
+     * whole file, and stand at its first range.
+     */
+    private List<RangeResult> results(List<Part> made, List<Part> tables) {
+        List<RangeResult> results = new ArrayList<>();
+        for (RangeResult before : file.result().ranges()) {
+            OfRange now = ranges.get(before.range());
+            List<Part> all = new ArrayList<>(before.parts().stream()
+                    .filter(part -> part.kind() != Part.Kind.CURATED)
+                    .toList());
+            all.addAll(now.stored);
+            for (Part part : made) {
+                all.add(new Part(part.kind(), part.path(), now.rejected, part.bytes()));
+            }
+            all.addAll(before.range() == 0 ? tables : List.of());
+            before.rejectsByRule().forEach((rule, count) -> now.rejectsByRule.merge(rule, count, Long::sum));
+            results.add(before.computed(
+                    now.stored.stream().mapToLong(Part::rows).sum(), now.rejected, now.rejectsByRule, all));
+        }
+        return results;
+    }
+
+    /** Reads the records of the rejected rows once more, since typed rows don't say how they were written. */
+    private void eachRejected(Path rejects, Taker taker) throws IOException {
+        try (BufferedReader lines = Files.newBufferedReader(rejects)) {
+            NextRejects next = new NextRejects(lines);
+            RowTexts texts = new RowTexts(file.contract().csv().in(file.landed().textCharset()));
+            LocalRows.read(
+                    file.landed(),
+                    file.contract(),
+                    file.original(),
+                    Corrections.read(hdfs, file.landed().corrections()),
+                    range -> isIn(next, range),
+                    batch -> take(batch, next, texts, taker));
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+    }
+
+    /** Index of the range that has a row: the last one that begins there or before, as one without rows begins where the next one does. */
+    private int range(long row) {
+        int range = 0;
+        while (range + 1 < firstRows.length && firstRows[range + 1] <= row) {
+            range++;
+        }
+        return range;
+    }
+
+    private static boolean isIn(NextRejects next, RecordRange range) {
+        return next.row() < range.firstRow() + range.rows();
+    }
+
+    private void take(SliceBatch batch, NextRejects next, RowTexts texts, Taker taker) {
+        try {
+            while (next.row() < batch.firstRow() + batch.rows()) {
+                long number = next.row();
+                List<Fault> faults = next.faults();
+                OfRange range = ranges.get(range(number));
+                int row = (int) (number - batch.firstRow());
+                RejectedRow reject = new RejectedRow(number, batch.line(row), faults, texts.record(batch, row));
+                range.rejected++;
+                range.rejectsByRule.merge(reject.key(), 1L, Long::sum);
+                if (first.size() < 2 * FIRST) {
+                    first.add(new RejectedLine(reject.line(), reject.coded()));
+                }
+                seen.accept(reject);
+                taker.take(reject);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.landfall.engine.sql;
+
+import io.landfall.contract.json.Json;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.text.UntrustedText;
+import io.landfall.engine.sql.SqlAnswer.Rejected;
+import io.landfall.engine.validation.RejectedRow.Fault;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What the SQL rejected, row by row. */
+final class NextRejects {
+    private static final int LONGEST_RULE = 60;
+
+    private final BufferedReader lines;
+    private @Nullable Rejected next;
+
+    /** Reads a {@link SqlProcess#REJECTED}. */
+    NextRejects(BufferedReader lines) throws IOException {
+        this.lines = lines;
+        read();
+    }
+
+    private void read() throws IOException {
+        String line = lines.readLine();
+        next = line == null ? null : Json.read(line.getBytes(StandardCharsets.UTF_8), Rejected.class);
+    }
+
+    /** Number of the next row; the largest number behind the last one. */
+    long row() {
+        return next == null ? Long.MAX_VALUE : next.row();
+    }
+
+    /** What is wrong with the next row; goes on behind it. */
+    List<Fault> faults() throws IOException {
+        List<Fault> faults = new ArrayList<>();
+        long row = row();
+        for (Rejected each = next; each != null && each.row() == row; each = next) {
+            String written = UntrustedText.line(each.rule(), LONGEST_RULE)
+                    .replace(':', ' ')
+                    .strip();
+            String rule = written.isEmpty() ? ApplySql.STAGE : written;
+            String message = UntrustedText.message(each.message());
+            faults.add(new Fault(
+                    UntrustedText.line(each.column(), LONGEST_RULE),
+                    rule,
+                    "",
+                    Message.text(message.isEmpty() ? rule : message)));
+            read();
+        }
+        return faults;
+    }
+}

@@ -1,0 +1,220 @@
+package io.landfall.engine.sql;
+
+import io.landfall.contract.json.Json;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.sql.SqlAnswer.Mistake;
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the SQL of a contract in a process of its own, because a single call of a function can take minutes and gigabytes,
+ * whatever limits the engine has. The process can be killed, and nothing else ends with it.
+ */
+final class SqlProcess implements AutoCloseable {
+    /** Folder of the typed rows. */
+    static final String IN = "in";
+
+    /** Folder of what comes of them. */
+    static final String OUT = "out";
+
+    /** A part with typed rows. */
+    static String typed(int index) {
+        return IN + "/" + index + ".parquet";
+    }
+
+    /** Rows to store: all of them, or those of a typed part. */
+    static String result(int index) {
+        return OUT + "/result-" + index + ".parquet";
+    }
+
+    /** A further table. */
+    static String table(String name) {
+        return OUT + "/table-" + name + ".parquet";
+    }
+
+    /** The rejected rows. */
+    static final String REJECTED = OUT + "/rejected.jsonl";
+
+    static final String REQUEST = "request.json";
+    static final String ANSWER = "answer.json";
+
+    private static final Logger LOG = LoggerFactory.getLogger(SqlProcess.class);
+    private static final int ATTEMPTS = 3;
+
+    /** Address space of the JVM and of the engine's code, beside the engine's own memory. */
+    private static final long REST = 1_600L << 20;
+
+    /** A file that is written may be so many times as long as the memory. */
+    static final int FILES = 20;
+
+    private final long memory;
+    private final Duration time;
+    private @Nullable Started next;
+
+    /**
+     * Ends a process that goes beyond these limits.
+     *
+     * @param memory bytes that the engine may take
+     * @param time how long a request may take
+     */
+    SqlProcess(long memory, Duration time) {
+        this.memory = memory;
+        this.time = time;
+    }
+
+    /**
+     * A process that waits for a request or carries it out.
+     *
+     * @param home folder of its own, for its log and the engine's unpacked library
+     */
+    private record Started(Process process, Path home) implements AutoCloseable {
+        @Override
+        public void close() throws IOException {
+            process.destroyForcibly().onExit().join();
+            delete(home);
+        }
+    }
+
+    /**
+     * Carries out a request in a folder that holds its inputs.
+     *
+     * @return the answer; if the process died or had to be killed each time, it says so
+     */
+    SqlAnswer run(Path folder, SqlRequest request) throws IOException, InterruptedException {
+        Files.write(folder.resolve(REQUEST), Json.bytes(request));
+        Message end = Message.NONE;
+        for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+            end = end(folder);
+            if (Files.exists(folder.resolve(ANSWER))) {
+                return Json.read(Files.readAllBytes(folder.resolve(ANSWER)), SqlAnswer.class);
+            }
+            LOG.warn(
+                    "the SQL for {} failed in attempt {} of {}: {}",
+                    request.file().name(),
+                    attempt,
+                    ATTEMPTS,
+                    end);
+        }
+        return SqlAnswer.of(Mistake.general(end));
+    }
+
+    /** Starts the process of the next request, which then need not wait for it. Ends by itself if there is none for long. */
+    synchronized void prepare() throws IOException {
+        if (next != null && !next.process().isAlive()) {
+            next.close();
+            next = null;
+        }
+        if (next == null) {
+            next = start();
+        }
+    }
+
+    private synchronized Started take() throws IOException {
+        prepare();
+        Started ready = Objects.requireNonNull(next);
+        next = null;
+        return ready;
+    }
+
+    /** Lets a process carry out the request; returns how it ended. */
+    private Message end(Path folder) throws IOException, InterruptedException {
+        try (Started started = take()) {
+            Process process = started.process();
+            try (OutputStream line =
+                    process.getOutputStream()) { // it ends when this is closed, and so with this process
+                line.write((folder + "\n").getBytes(StandardCharsets.UTF_8));
+                line.flush();
+                if (!process.waitFor(time.toMillis(), TimeUnit.MILLISECONDS)) {
+                    return Message.of("sql.timeout").with("seconds", time.toSeconds());
+                }
+            } catch (IOException e) {
+                process.waitFor(); // it was gone before it heard of the request
+            }
+            List<String> said = Files.readString(started.home().resolve("log"), StandardCharsets.UTF_8)
+                    .lines()
+                    .limit(3)
+                    .toList();
+            return Message.of("sql.crashed")
+                    .with("exitCode", process.exitValue())
+                    .with("log", said);
+        }
+    }
+
+    private Started start() throws IOException {
+        Path home = Files.createTempDirectory("landfall-sql-process-");
+        ProcessBuilder builder = new ProcessBuilder(
+                        "/bin/sh",
+                        "-c",
+                        // If memory runs out, this process is the one to end. The second limit is on the length of each
+                        // file, in blocks of 512 bytes.
+                        "echo 1000 >/proc/self/oom_score_adj; ulimit -v " + ((memory + REST) >> 10) + " && ulimit -f "
+                                + ((FILES * memory) >> 9) + " && exec \"$0\" \"$@\"",
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx192m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:CompressedClassSpaceSize=64m",
+                        "-XX:ReservedCodeCacheSize=32m",
+                        "-Dfile.encoding=UTF-8",
+                        "-Djava.io.tmpdir=" + home,
+                        "-cp",
+                        classPath(),
+                        SqlWork.class.getName())
+                .redirectErrorStream(true)
+                .redirectOutput(home.resolve("log").toFile());
+        builder.environment().clear(); // there may be secrets in it
+        builder.environment().putAll(Map.of("LC_ALL", "C.UTF-8", "MALLOC_ARENA_MAX", "2"));
+        return new Started(builder.start(), home);
+    }
+
+    /** The task's classes come from a jar that is not on the cluster's class path. */
+    private static String classPath() {
+        String cluster = System.getProperty("java.class.path");
+        try {
+            String own = Path.of(SqlWork.class
+                            .getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toURI())
+                    .toString();
+            return List.of(cluster.split(File.pathSeparator)).contains(own)
+                    ? cluster
+                    : own + File.pathSeparator + cluster;
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException("the place of Landfall's own classes", e);
+        }
+    }
+
+    /** Deletes a folder and all that is in it. */
+    static void delete(Path folder) throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(each);
+            }
+        }
+    }
+
+    /** Ends the process that waits. */
+    @Override
+    public synchronized void close() throws IOException {
+        if (next != null) {
+            next.close();
+            next = null;
+        }
+    }
+}

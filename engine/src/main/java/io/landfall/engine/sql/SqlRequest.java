@@ -1,0 +1,43 @@
+package io.landfall.engine.sql;
+
+import io.landfall.contract.dataset.ContractSql;
+import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.layout.FileRef;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the process is to do.
+ *
+ * @param sql of the contract
+ * @param inputs names of the Parquet files with the typed rows, in {@link SqlProcess#IN}
+ * @param isShared whether they hold rows of other files too
+ * @param file the generation whose rows they are
+ * @param firstRows number of the first row of each of its ranges
+ * @param rows how many rows it has, good or bad
+ * @param parameters values of its companions, by {@code <companion>.<key>}
+ * @param others rows of the other datasets that it reads, by dataset
+ * @param memory bytes that the engine may take
+ * @param isCheck whether only mistakes are looked for, and nothing is written
+ */
+record SqlRequest(
+        ContractSql sql,
+        List<String> inputs,
+        boolean isShared,
+        FileRef file,
+        List<Long> firstRows,
+        long rows,
+        Map<String, String> parameters,
+        Map<String, Others> others,
+        long memory,
+        boolean isCheck) {
+    /**
+     * Rows of another dataset.
+     *
+     * @param files names of the Parquet files that hold them, in {@link SqlProcess#IN}
+     * @param keys the generations whose rows count, from the first file to the last; all if empty
+     * @param sameKey which row of a key is current
+     */
+    record Others(List<String> files, List<String> keys, Optional<SameKey> sameKey) {}
+}

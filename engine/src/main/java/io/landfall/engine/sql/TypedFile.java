@@ -1,0 +1,44 @@
+package io.landfall.engine.sql;
+
+import io.landfall.contract.dataset.ContractSql;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.Part;
+import io.landfall.format.source.Original;
+import io.landfall.engine.inspection.LandedFile;
+import io.landfall.engine.inspection.Manifest;
+import io.landfall.engine.inspection.SqlInputs;
+import io.landfall.engine.storage.FileResult;
+import java.util.List;
+
+/**
+ * A file whose typed rows are stored, and that SQL has to go over.
+ *
+ * @param manifest of its unit
+ * @param original its untouched bytes
+ * @param result what its splits stored
+ */
+public record TypedFile(
+        Manifest manifest, LandedFile landed, DatasetContract contract, Original original, FileResult result) {
+    FileRef ref() {
+        return landed.file();
+    }
+
+    ContractSql sql() {
+        return contract.sql().orElseThrow();
+    }
+
+    SqlInputs inputs() {
+        return manifest.sql().orElseThrow();
+    }
+
+    /** The parts with the typed rows, each once. */
+    List<Part> parts() {
+        return result.ranges().stream()
+                .flatMap(range -> range.parts().stream())
+                .filter(part -> part.kind() == Part.Kind.CURATED)
+                .map(part -> new Part(part.kind(), part.path(), 0, part.bytes()))
+                .distinct()
+                .toList();
+    }
+}

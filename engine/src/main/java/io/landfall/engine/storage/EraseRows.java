@@ -1,0 +1,86 @@
+package io.landfall.engine.storage;
+
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Part;
+import io.landfall.engine.hdfs.Hdfs;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.hadoop.fs.Path;
+import org.apache.parquet.example.data.Group;
+import org.apache.parquet.hadoop.ParquetFileReader;
+import org.apache.parquet.hadoop.ParquetReader;
+import org.apache.parquet.hadoop.ParquetWriter;
+import org.apache.parquet.hadoop.example.ExampleParquetWriter;
+import org.apache.parquet.hadoop.example.GroupReadSupport;
+import org.apache.parquet.hadoop.metadata.CompressionCodecName;
+import org.apache.parquet.hadoop.metadata.FileMetaData;
+import org.apache.parquet.hadoop.util.HadoopInputFile;
+import org.apache.parquet.hadoop.util.HadoopOutputFile;
+
+/** Removes the rows of a closed generation from its parts. Done again, it does nothing new. */
+public final class EraseRows {
+    private final Hdfs hdfs;
+
+    /** Removes rows from parts on this file system. */
+    public EraseRows(Hdfs hdfs) {
+        this.hdfs = hdfs;
+    }
+
+    /**
+     * Removes the parts that hold rows of this file only, and writes those anew that it shares with others.
+     *
+     * @return the new lengths of shared parts, by their paths
+     */
+    public Map<String, Long> erase(LedgerEntry entry) throws IOException {
+        Map<String, Long> lengths = new HashMap<>();
+        for (Part.Kind kind : Part.Kind.values()) {
+            for (Part part : entry.parts(kind)) {
+                if (!hdfs.exists(part.path())) {
+                    continue;
+                }
+                FooterRows rows =
+                        FooterRows.read(PartFooter.read(hdfs, part.path()).metadata());
+                FooterRows others = rows.without(entry.file().key());
+                if (others.all() == 0) {
+                    hdfs.delete(part.path());
+                } else {
+                    writeAnew(part.path(), entry.file(), others);
+                    lengths.put(part.path(), hdfs.length(part.path()));
+                }
+            }
+        }
+        return lengths;
+    }
+
+    private void writeAnew(String part, FileRef without, FooterRows others) throws IOException {
+        Path source = hdfs.path(part);
+        FileMetaData footer;
+        try (ParquetFileReader reader =
+                ParquetFileReader.open(HadoopInputFile.fromPath(source, hdfs.configuration()))) {
+            footer = reader.getFileMetaData();
+        }
+        Path temporary = hdfs.temporary(part);
+        try (ParquetReader<Group> reader = ParquetReader.builder(new GroupReadSupport(), source)
+                        .withConf(hdfs.configuration())
+                        .build();
+                ParquetWriter<Group> writer = ExampleParquetWriter.builder(
+                                HadoopOutputFile.fromPath(temporary, hdfs.configuration()))
+                        .withConf(hdfs.configuration())
+                        .withType(footer.getSchema())
+                        .withCompressionCodec(CompressionCodecName.SNAPPY)
+                        .withCodecFactory(new SnappyPageCompressor.Factory())
+                        .withExtraMetaData(others.metadata())
+                        .build()) {
+            for (Group row = reader.read(); row != null; row = reader.read()) {
+                boolean isOfFile = row.getString(PartSchema.FILE_ID, 0).equals(without.fileId())
+                        && row.getInteger(PartSchema.GENERATION, 0) == without.generation();
+                if (!isOfFile) {
+                    writer.write(row);
+                }
+            }
+        }
+        hdfs.publish(temporary, part);
+    }
+}

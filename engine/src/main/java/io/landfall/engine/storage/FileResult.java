@@ -1,0 +1,42 @@
+package io.landfall.engine.storage;
+
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.LedgerEntry.Failure;
+import io.landfall.contract.ledger.RangeResult;
+import io.landfall.contract.ledger.RejectedLine;
+import io.landfall.contract.message.Message;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What became of the ranges of a file.
+ *
+ * @param file the generation
+ * @param ranges results in order
+ * @param firstRejects its first bad rows, at most three
+ * @param failure why it fails, if its contract's SQL says so
+ * @param warnings what its contract's SQL warns of
+ */
+public record FileResult(
+        FileRef file,
+        List<RangeResult> ranges,
+        List<RejectedLine> firstRejects,
+        Optional<Failure> failure,
+        List<Message> warnings) {
+    /** Copies the lists. */
+    public FileResult {
+        ranges = List.copyOf(ranges);
+        firstRejects = List.copyOf(firstRejects);
+        warnings = List.copyOf(warnings);
+    }
+
+    /** Rows that no SQL went over. */
+    public FileResult(FileRef file, List<RangeResult> ranges, List<RejectedLine> firstRejects) {
+        this(file, ranges, firstRejects, Optional.empty(), List.of());
+    }
+
+    /** The same rows of a file that fails. */
+    public FileResult failed(Failure why) {
+        return new FileResult(file, ranges, firstRejects, Optional.of(why), warnings);
+    }
+}

@@ -1,0 +1,64 @@
+package io.landfall.engine.storage;
+
+import io.landfall.contract.ledger.Part;
+import io.landfall.engine.hdfs.Hdfs;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.apache.parquet.example.data.Group;
+import org.apache.parquet.hadoop.ParquetReader;
+import org.apache.parquet.hadoop.example.GroupReadSupport;
+import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
+import org.apache.parquet.schema.PrimitiveType;
+import org.apache.parquet.schema.Type;
+
+/** Reads stored rows value by value. */
+public final class ReadValues {
+    private ReadValues() {}
+
+    /** Takes a value. */
+    @FunctionalInterface
+    public interface Taker {
+        /**
+         * Takes one.
+         *
+         * @param row number in the file
+         * @param value a text, or a number, also for days, times and true or false; empty if it is missing
+         */
+        void take(long row, String column, Optional<Object> value);
+    }
+
+    /** Passes all values of some parts on. */
+    public static void each(Hdfs hdfs, List<Part> parts, Taker taker) throws IOException {
+        for (Part part : parts) {
+            try (ParquetReader<Group> rows = ParquetReader.builder(new GroupReadSupport(), hdfs.path(part.path()))
+                    .withConf(hdfs.configuration())
+                    .build()) {
+                for (Group row = rows.read(); row != null; row = rows.read()) {
+                    long number = row.getLong(PartSchema.ROW, 0);
+                    for (Type field : row.getType().getFields()) {
+                        boolean isThere = row.getFieldRepetitionCount(field.getName()) > 0;
+                        taker.take(
+                                number,
+                                field.getName(),
+                                isThere ? Optional.of(value(row, field.asPrimitiveType())) : Optional.empty());
+                    }
+                }
+            }
+        }
+    }
+
+    private static Object value(Group row, PrimitiveType type) {
+        String name = type.getName();
+        int scale = type.getLogicalTypeAnnotation() instanceof DecimalLogicalTypeAnnotation decimal
+                ? decimal.getScale()
+                : 0;
+        return switch (type.getPrimitiveTypeName()) {
+            case INT32 -> row.getInteger(name, 0) / Math.pow(10, scale);
+            case INT64 -> row.getLong(name, 0) / Math.pow(10, scale);
+            case DOUBLE -> row.getDouble(name, 0);
+            case BOOLEAN -> row.getBoolean(name, 0) ? 1.0 : 0.0;
+            default -> row.getString(name, 0);
+        };
+    }
+}

@@ -1,0 +1,146 @@
+package io.landfall.engine.trial;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.text.UntrustedText;
+import io.landfall.format.source.UnreadableFileException;
+import io.landfall.engine.trial.ContractTrial.SourceFile;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.PinnedContracts;
+import io.landfall.engine.validation.RejectedRow;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What another contract would change for files that have landed. Stores and publishes nothing. */
+public final class ContractEffects {
+    private static final int LONGEST_REASON = 200;
+    private static final int MOST_RULES = 20;
+
+    private final Hdfs hdfs;
+    private final PinnedContracts contracts;
+    private long files;
+    private long rows;
+    private long changed;
+    private Message firstChanged = Message.NONE;
+    private final Map<String, Example> rejected = new TreeMap<>();
+    private final Map<String, Example> accepted = new TreeMap<>();
+
+    /** Reads files and contracts here. */
+    public ContractEffects(Hdfs hdfs) {
+        this.hdfs = hdfs;
+        this.contracts = new PinnedContracts(hdfs);
+    }
+
+    /** Rows with one rule, and the first of them. */
+    private record Example(long rows, String file, RejectedRow first) {
+        private Example withOneMore() {
+            return new Example(rows + 1, file, first);
+        }
+    }
+
+    /**
+     * Compares what the newest files were judged by with another contract. Files that can't be read are reported.
+     *
+     * @param most number of files
+     * @param longest length of the longest file that is read
+     */
+    public Message compare(DatasetContract contract, int most, long longest) throws IOException {
+        List<LedgerEntry> newest = hdfs.ledger().counting(contract.dataset()).stream()
+                .filter(entry -> entry.raw().isPresent() && entry.bytes() <= longest)
+                .sorted(Comparator.comparing(ContractEffects::arrivedAt).reversed())
+                .limit(most)
+                .toList();
+        List<Message> lines = new ArrayList<>();
+        for (LedgerEntry entry : newest) {
+            try {
+                compare(contract, entry);
+            } catch (UnreadableFileException e) {
+                lines.add(Message.of("try.refused")
+                        .with("file", UntrustedText.line(entry.file().name(), LONGEST_REASON))
+                        .with("reason", e.coded().shortened()));
+            }
+        }
+        lines.addAll(summary());
+        return Message.of("common.lines").with("lines", lines);
+    }
+
+    private static Instant arrivedAt(LedgerEntry entry) {
+        return entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified());
+    }
+
+    private void compare(DatasetContract contract, LedgerEntry entry) throws IOException {
+        DatasetContract before = contracts.of(contract.dataset(), entry.contractSha256());
+        RawCopy raw = entry.raw().orElseThrow();
+        SourceFile file = new SourceFile(
+                entry.file().name(),
+                hdfs.original(raw, entry.bytes()),
+                arrivedAt(entry),
+                entry.parameters(),
+                hdfs.root());
+        List<String> names = before.columns().stream().map(Column::name).toList();
+        List<String> common = contract.columns().stream()
+                .map(Column::name)
+                .filter(names::contains)
+                .toList();
+        StoredRows old = StoredRows.of(before, file, common);
+        StoredRows next = StoredRows.of(contract, file, common);
+        String name = entry.file().name();
+        files++;
+        rows += next.rows();
+        next.rejected().forEach((row, why) -> {
+            if (!old.rejected().containsKey(row)) {
+                rejected.merge(why.key(), new Example(1, name, why), (known, one) -> known.withOneMore());
+            }
+        });
+        old.rejected().forEach((row, why) -> {
+            if (!next.rejected().containsKey(row)) {
+                accepted.merge(why.key(), new Example(1, name, why), (known, one) -> known.withOneMore());
+            }
+        });
+        for (int row = 1; row <= next.rows(); row++) {
+            if (next.differs(old, row)) {
+                firstChanged = changed == 0
+                        ? Message.of("try.first-changed")
+                                .with("file", UntrustedText.line(name, LONGEST_REASON))
+                                .with("row", row)
+                        : firstChanged;
+                changed++;
+            }
+        }
+    }
+
+    private List<Message> summary() {
+        List<Message> lines = new ArrayList<>();
+        lines.add(Message.of("try.compared").with("rows", rows).with("files", files));
+        lines.add(Message.of("try.rejected").with("rows", sum(rejected)));
+        lines.addAll(examples(rejected));
+        lines.add(Message.of("try.accepted").with("rows", sum(accepted)));
+        lines.addAll(examples(accepted));
+        lines.add(Message.of("try.changed").with("rows", changed).with("first", firstChanged));
+        return lines;
+    }
+
+    private static long sum(Map<String, Example> rules) {
+        return rules.values().stream().mapToLong(Example::rows).sum();
+    }
+
+    private static List<Message> examples(Map<String, Example> rules) {
+        return rules.values().stream()
+                .sorted(Comparator.comparingLong(Example::rows).reversed())
+                .limit(MOST_RULES)
+                .map(example -> Message.of("try.example")
+                        .with("rows", example.rows())
+                        .with("file", UntrustedText.line(example.file(), LONGEST_REASON))
+                        .with("line", example.first().line())
+                        .with("reason", example.first().first().reason().onOneLine(LONGEST_REASON)))
+                .toList();
+    }
+}

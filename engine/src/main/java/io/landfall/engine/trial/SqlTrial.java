@@ -1,0 +1,127 @@
+package io.landfall.engine.trial;
+
+import io.landfall.contract.dataset.ContractSql;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.LedgerEntry.Failure;
+import io.landfall.contract.ledger.Part;
+import io.landfall.format.source.UnreadableFileException;
+import io.landfall.engine.trial.ContractTrial.SourceFile;
+import io.landfall.engine.inspection.Corrections;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.LandedFile;
+import io.landfall.engine.inspection.LocalInspection;
+import io.landfall.engine.inspection.Manifest;
+import io.landfall.engine.inspection.SqlInputs;
+import io.landfall.engine.parsing.LocalRows;
+import io.landfall.engine.preprocessing.Preprocessing;
+import io.landfall.engine.sql.ApplySql;
+import io.landfall.engine.sql.TypedFile;
+import io.landfall.engine.storage.FileResult;
+import io.landfall.engine.storage.LocalSplit;
+import io.landfall.engine.validation.RejectedRow;
+import io.landfall.engine.validation.TypedBatch;
+import io.landfall.engine.validation.Validation;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Tries a contract with SQL on a file: everything is as for a landed one, but lies in a folder of this machine. */
+final class SqlTrial {
+    private static final long MEMORY = 1L << 30;
+    private static final Duration TIME = Duration.ofMinutes(10);
+
+    private SqlTrial() {}
+
+    /** Reads the parts that a file would have. */
+    interface Reader<T> {
+        /** Reads them from this file system, as long as they are there. */
+        T read(Hdfs files, List<Part> parts, FileRef file) throws IOException;
+    }
+
+    /**
+     * Runs it.
+     *
+     * @param typed takes each validated batch
+     * @param rejects takes each row that the SQL rejects
+     * @param reader reads what would be stored
+     * @throws UnreadableFileException if the SQL refuses the file
+     */
+    static <T> T run(
+            DatasetContract contract,
+            SourceFile file,
+            Consumer<TypedBatch> typed,
+            Consumer<RejectedRow> rejects,
+            Reader<T> reader)
+            throws IOException {
+        LandedFile landed =
+                LocalInspection.inspect(contract, file.name(), file.original(), file.arrivedAt(), file.parameters());
+        Path folder = Files.createTempDirectory("landfall-try-");
+        Hdfs files = Hdfs.connect("file:" + folder);
+        ContractSql sql = contract.sql().orElseThrow();
+        Hdfs store = sql.datasets().isEmpty() ? files : Hdfs.connect(file.hdfs());
+        SqlInputs inputs = SqlInputs.now(sql, store);
+        try {
+            Manifest manifest = new Manifest(
+                    UnitRef.of(landed.file()),
+                    LocalDate.EPOCH,
+                    contract.version(),
+                    contract.sha256(),
+                    file.arrivedAt(),
+                    List.of(landed),
+                    List.of(),
+                    Optional.of(inputs));
+            TypedFile rows = new TypedFile(
+                    manifest, landed, contract, file.original(), typed(contract, file, landed, files, typed));
+            FileResult result;
+            try (ApplySql apply = new ApplySql(files, store, MEMORY, TIME)) {
+                result = apply.apply(rows, 1, rejects);
+            }
+            Optional<Failure> failure = result.failure();
+            if (failure.isPresent()) {
+                throw new UnreadableFileException(
+                        failure.get().reason(), failure.get().coded());
+            }
+            List<Part> parts = result.ranges().stream()
+                    .flatMap(range -> range.parts().stream())
+                    .filter(part -> part.kind() == Part.Kind.CURATED)
+                    .limit(1)
+                    .toList();
+            return reader.read(files, parts, landed.file());
+        } catch (InterruptedException e) {
+            throw new InterruptedIOException(e.toString());
+        } finally {
+            files.deleteFolder("");
+        }
+    }
+
+    private static FileResult typed(
+            DatasetContract contract, SourceFile file, LandedFile landed, Hdfs files, Consumer<TypedBatch> consumer)
+            throws IOException {
+        Validation validation = new Validation();
+        Preprocessing preprocessing = new Preprocessing();
+        try (LocalSplit split = new LocalSplit(files, landed.file())) {
+            LocalRows.read(landed, contract, file.original(), Corrections.NONE, batch -> {
+                TypedBatch validated = validation.validate(batch);
+                consumer.accept(validated);
+                try {
+                    split.write(preprocessing.apply(validated));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+            return split.finish();
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+    }
+}

@@ -1,0 +1,191 @@
+package io.landfall.engine.validation;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.engine.validation.RejectedRow.Fault;
+import io.landfall.engine.validation.RowViolations.Violation;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Validates batches against one contract, column by column. A rejected row reports one rule for each faulty column, and
+ * counts by the first; rows that can't be split into fields report only that.
+ */
+public final class RowValidator {
+    /** The rule for the number of fields in a row. */
+    private static final String COLUMNS = "columns";
+
+    /** Initial capacity in rows, to avoid resizing. */
+    private static final int LEAST_ROWS = 256;
+
+    private static final int MOST_FAULTS = 100;
+    private static final int MAX_VALUE_CHARS = 1_000;
+    private static final int MAX_RAW_CHARS = 100_000;
+
+    private final List<ColumnValidator> checks;
+    private final RejectionMessages reasons;
+    private final TextDecoder texts;
+    private final FieldUnquoter fields;
+    private final UniqueKeys keys;
+    private final RowViolations broken = new RowViolations();
+    private Scratch scratch;
+
+    /** Buffers that are reused for each batch. */
+    private static final class Scratch {
+        private final List<ColumnVector> columns;
+        private int[] selection = new int[LEAST_ROWS];
+
+        Scratch(List<ColumnValidator> checks) {
+            columns = checks.stream().map(ColumnValidator::vector).toList();
+        }
+    }
+
+    /** Compiles the contract. */
+    RowValidator(DatasetContract contract) {
+        this(contract.columns(), contract.csv(), contract.fileRules().keys());
+    }
+
+    /**
+     * Compiles the rules of columns.
+     *
+     * @param dialect CSV dialect with the file's actual charset
+     */
+    public RowValidator(List<Column> columns, CsvDialect dialect) {
+        this(columns, dialect, List.of());
+    }
+
+    /**
+     * Compiles the rules of columns and keys.
+     *
+     * @param keys names of columns whose values no two rows of a file share
+     */
+    RowValidator(List<Column> columns, CsvDialect dialect, List<List<String>> keys) {
+        this(columns, dialect, keys, true);
+    }
+
+    /**
+     * Compiles the rules of columns.
+     *
+     * @param fast whether to use the fast parsers for common notations; the results are the same
+     */
+    RowValidator(List<Column> columns, CsvDialect dialect, List<List<String>> keys, boolean fast) {
+        this.fields = new FieldUnquoter(dialect);
+        this.checks = columns.stream()
+                .map(column -> fast
+                        ? ColumnValidator.of(column, dialect, fields)
+                        : ColumnValidator.slow(column, dialect, fields))
+                .toList();
+        this.reasons = new RejectionMessages(dialect);
+        this.texts = new TextDecoder(Charset.forName(dialect.charset()));
+        this.keys = new UniqueKeys(columns, keys);
+        this.scratch = new Scratch(checks);
+    }
+
+    /**
+     * Parses and checks every row of a batch. The result is valid until the next call, unless it is
+     * {@linkplain TypedBatch#keep kept}.
+     */
+    public TypedBatch validate(SliceBatch batch) {
+        if (scratch.selection.length < batch.rows()) {
+            scratch.selection = new int[batch.rows()];
+        }
+        broken.begin(batch.rows());
+        checkShape(batch, batch.context().fields(), broken);
+        boolean[] present = batch.context().present();
+        for (int c = 0; c < checks.size(); c++) {
+            ColumnVector vector = scratch.columns.get(c);
+            vector.begin(batch.rows(), batch.data());
+            if (present[c]) {
+                checks.get(c).check(batch, c, vector, broken);
+            } else {
+                vector.markAllMissing();
+            }
+        }
+        keys.check(batch, scratch.columns, broken);
+        return typed(batch);
+    }
+
+    private static void checkShape(SliceBatch batch, int fields, RowViolations broken) {
+        boolean anyMalformed = batch.hasMalformed();
+        for (int row = 0; row < batch.rows(); row++) {
+            if (batch.fieldCount(row) != fields) {
+                broken.addWhole(row, COLUMNS);
+            } else if (anyMalformed && batch.isMalformed(row)) {
+                broken.addWhole(row, batch.malformedRule(row));
+            }
+        }
+    }
+
+    private TypedBatch typed(SliceBatch batch) {
+        Scratch used = scratch;
+        int[] selection = used.selection;
+        int good = 0;
+        List<RejectedRow> rejected = new ArrayList<>(broken.count());
+        for (int row = 0; row < batch.rows(); row++) {
+            Violation rule = broken.of(row);
+            if (rule == null) {
+                selection[good++] = row;
+            } else {
+                rejected.add(rejected(batch, row, rule));
+            }
+        }
+        Runnable keep = () -> {
+            batch.keep();
+            if (scratch == used) {
+                scratch = new Scratch(checks);
+            }
+        };
+        return new TypedBatch(
+                batch.context(),
+                batch.isLast(),
+                batch.firstRow(),
+                batch.rows(),
+                used.columns,
+                selection,
+                good,
+                rejected,
+                keep);
+    }
+
+    private RejectedRow rejected(SliceBatch batch, int row, Violation broken) {
+        String raw =
+                shortened(texts.lenient(batch.data(), batch.recordStart(row), batch.recordLength(row)), MAX_RAW_CHARS);
+        long number = batch.firstRow() + row;
+        if (broken.isWholeRow()) {
+            Message reason = switch (broken.rule()) {
+                case COLUMNS ->
+                    reasons.columns(batch.fieldCount(row), batch.context().fields());
+                case SliceBatch.QUOTING -> reasons.quoting();
+                default -> batch.malformedReason(row);
+            };
+            String value = broken.rule().equals(COLUMNS) ? String.valueOf(batch.fieldCount(row)) : "";
+            return new RejectedRow(number, batch.line(row), List.of(new Fault("", broken.rule(), value, reason)), raw);
+        }
+        List<Fault> faults = new ArrayList<>();
+        faults.add(fault(batch, row, broken.column(), broken.rule()));
+        boolean[] present = batch.context().present();
+        for (int c = broken.column() + 1; c < checks.size() && faults.size() < MOST_FAULTS; c++) {
+            String rule = present[c] ? checks.get(c).brokenRule(batch, c, row) : ColumnRules.HOLDS;
+            if (!rule.equals(ColumnRules.HOLDS)) {
+                faults.add(fault(batch, row, c, rule));
+            }
+        }
+        return new RejectedRow(number, batch.line(row), faults, raw);
+    }
+
+    private Fault fault(SliceBatch batch, int row, int index, String rule) {
+        Column column = checks.get(index).column();
+        byte[] bytes = fields.of(batch, index, row);
+        String value = shortened(texts.lenient(bytes, 0, bytes.length), MAX_VALUE_CHARS);
+        Message reason = rule.equals(UniqueKeys.RULE) ? keys.reason(row) : reasons.of(column, rule, value);
+        return new Fault(column.name(), rule, value, reason);
+    }
+
+    private static String shortened(String text, int limit) {
+        return text.length() <= limit ? text : text.substring(0, limit) + "…";
+    }
+}

@@ -1,0 +1,127 @@
+package io.landfall.engine.fuzz;
+
+import static io.landfall.engine.inspection.ContractsOf.column;
+
+import io.landfall.contract.dataset.ArrivalRules;
+import io.landfall.contract.dataset.Column.Presence;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.dataset.FileRules;
+import io.landfall.format.RecordReaders;
+import io.landfall.format.container.Container;
+import io.landfall.format.source.BytesOriginal;
+import io.landfall.format.source.ContentLimits;
+import io.landfall.format.source.UnreadableFileException;
+import io.landfall.engine.inspection.LandedBytes;
+import io.landfall.engine.inspection.LandedFile;
+import io.landfall.format.csv.RecordRange;
+import io.landfall.engine.parsing.ParsedText;
+import io.landfall.engine.parsing.RangeContext;
+import io.landfall.engine.parsing.ReadRange;
+import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.engine.validation.RejectedRow;
+import io.landfall.engine.validation.RowValidator;
+import io.landfall.engine.validation.TypedBatch;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Formats that are no delimited text: landing and parsing see the same rows, each good or bad, or the file is refused. */
+public final class RecordsFuzz {
+    private RecordsFuzz() {}
+
+    /** JSON lines. */
+    public static void jsonLines(byte[] input) throws IOException {
+        read(contract(FileFormat.JSON_LINES), input);
+    }
+
+    /** An array of JSON. */
+    public static void jsonArray(byte[] input) throws IOException {
+        read(contract(FileFormat.JSON_ARRAY), input);
+    }
+
+    /** Avro. */
+    public static void avro(byte[] input) throws IOException {
+        read(contract(FileFormat.AVRO), input);
+    }
+
+    /** Parquet. */
+    public static void parquet(byte[] input) throws IOException {
+        read(contract(FileFormat.PARQUET), input);
+    }
+
+    /** A workbook whose parts are given one by one, so that the zip around them is always whole. */
+    public static void xlsx(byte[] input) throws IOException {
+        read(contract(FileFormat.XLSX), WorkbookParts.zip(input));
+    }
+
+    private static void read(DatasetContract contract, byte[] file) throws IOException {
+        LandedFile landed;
+        try {
+            landed = LandedBytes.landed(contract, file, 1 << 20, 1 << 16);
+        } catch (UnreadableFileException e) {
+            RefusalCheck.check(e);
+            return;
+        }
+        RowValidator validator = new RowValidator(contract.columns(), contract.csv());
+        for (RecordRange range : landed.ranges()) {
+            RangeContext context = ParsedText.range(landed, range.index(), contract);
+            long rows = 0;
+            try (Container container = Container.open(new BytesOriginal(file), ContentLimits.DEFAULT)) {
+                int entry = landed.entries().get(range.entry()).number();
+                for (SliceBatch batch : ReadRange.ofRecords(context, RecordReaders.open(contract, container, entry))) {
+                    TypedBatch typed = validator.validate(batch);
+                    typed.rejected().forEach(RecordsFuzz::check);
+                    rows += batch.rows();
+                }
+            }
+            if (rows != range.rows()) {
+                throw new AssertionError("landing counts " + range.rows() + " rows, parsing " + rows);
+            }
+        }
+    }
+
+    private static void check(RejectedRow row) {
+        boolean explained =
+                !row.rule().isEmpty() && !row.reason().isBlank() && row.reason().length() < 10_000;
+        if (!explained || row.line() < 1) {
+            throw new AssertionError(row.toString());
+        }
+    }
+
+    private static DatasetContract contract(FileFormat format) {
+        return new DatasetContract(
+                "any",
+                "Any",
+                "1",
+                "",
+                ArrivalRules.of("*"),
+                format,
+                Optional.empty(),
+                CsvDialect.DEFAULT,
+                List.of(
+                        column("a", new ColumnType.Text(), false),
+                        column("b", new ColumnType.Int64(), false),
+                        column("c", new ColumnType.Float64(), false),
+                        column("d", new ColumnType.Decimal(9, 2), false),
+                        column("e", new ColumnType.Bool(), false),
+                        column("f", new ColumnType.Date("yyyy-MM-dd"), false),
+                        column(
+                                "g_h",
+                                "g.h",
+                                new ColumnType.Timestamp("yyyy-MM-dd'T'HH:mm:ss", "UTC"),
+                                false,
+                                Presence.OPTIONAL,
+                                0)),
+                new FileRules(
+                        FileRules.UnexpectedColumns.WARN,
+                        0,
+                        Long.MAX_VALUE,
+                        Optional.empty(),
+                        FileRules.EmptyFile.SEAL),
+                List.of(),
+                Optional.empty());
+    }
+}
