@@ -1,6 +1,8 @@
 package io.landfall.job;
 
 import io.landfall.contract.event.StageEvent;
+import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.engine.validation.TypedBatch;
 import io.landfall.job.arrival.ArrivalNotice;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.config.JobContracts;
@@ -12,12 +14,10 @@ import io.landfall.job.event.JsonTypeInformation;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.Landing;
-import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.job.preprocessing.PreprocessRows;
 import io.landfall.job.sealing.SealUnit;
 import io.landfall.job.storage.SplitDone;
 import io.landfall.job.storage.StoreRows;
-import io.landfall.engine.validation.TypedBatch;
 import io.landfall.job.validation.ValidateRows;
 import java.util.concurrent.TimeUnit;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;

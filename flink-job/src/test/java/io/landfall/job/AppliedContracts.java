@@ -2,8 +2,8 @@ package io.landfall.job;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.store.ApplyContracts;
-import io.landfall.job.config.JobContracts;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.config.JobContracts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

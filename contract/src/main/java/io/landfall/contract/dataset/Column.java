@@ -120,6 +120,41 @@ public record Column(
                 fromName);
     }
 
+    /** An optional column without rules. */
+    public static Column of(String name, String source, ColumnType type) {
+        return new Column(
+                name,
+                source,
+                type,
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                source);
+    }
+
+    /** The same column in a file that gives it another header, place or format. */
+    public Column writtenAs(String header, int field, ColumnType written) {
+        return new Column(
+                name,
+                header,
+                written,
+                required,
+                pattern,
+                minimum,
+                maximum,
+                allowed,
+                unit,
+                title,
+                presence,
+                field,
+                minimumFrom,
+                maximumFrom,
+                fromName);
+    }
+
     /** The value in a file's name, if it stands there; empty if the name has none. */
     public Optional<String> valueIn(String fileName) {
         return fromName.map(expression -> {

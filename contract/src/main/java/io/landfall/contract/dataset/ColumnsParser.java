@@ -18,6 +18,9 @@ final class ColumnsParser {
     private static final Set<String> PROPERTIES = Set.of(
             UNIT,
             PRESENCE,
+            ReadingRulesParser.ALIASES,
+            ReadingRulesParser.NULL_WORDS,
+            ReadingRulesParser.PERCENT,
             FROM_NAME,
             ColumnPositionsParser.POSITION,
             CompanionLimitsParser.MINIMUM_FROM,
@@ -57,7 +60,8 @@ final class ColumnsParser {
             ContractProblems problems,
             FileFormat format,
             boolean header,
-            Map<String, Companion.Parameter> parameters) {
+            Map<String, Companion.Parameter> parameters,
+            ReadingRulesParser reading) {
         ColumnPositionsParser positions = new ColumnPositionsParser(document, problems, format, header);
         ColumnsParser declared = new ColumnsParser(document, problems, positions, parameters);
         List<CustomProperties> properties = new ArrayList<>();
@@ -67,7 +71,11 @@ final class ColumnsParser {
         positions.read(COLUMNS, properties);
         List<Column> columns = new ArrayList<>();
         for (int i = 0; i < properties.size(); i++) {
-            declared.column(COLUMNS.appendIndex(i), i, properties.get(i)).ifPresent(columns::add);
+            CustomProperties own = properties.get(i);
+            declared.column(COLUMNS.appendIndex(i), i, own).ifPresent(column -> {
+                columns.add(column);
+                reading.add(column, own);
+            });
         }
         return columns;
     }

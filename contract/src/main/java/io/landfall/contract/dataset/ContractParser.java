@@ -24,6 +24,7 @@ final class ContractParser {
 
     private static final Set<String> PROPERTIES = Stream.of(
                     Set.of(FORMAT, SHEET, ROWS, CSV, PREPROCESS, REPORT, ContractSqlParser.READS),
+                    Set.of(ReadingRulesParser.READING, ReadingRulesParser.OPEN),
                     ArrivalRulesParser.PROPERTIES,
                     FileRulesParser.PROPERTIES)
             .flatMap(Set::stream)
@@ -52,8 +53,10 @@ final class ContractParser {
         CsvDialect csv = CsvDialectParser.read(document, problems, properties.value(CSV), format);
         CompanionsParser companions = ArrivalRulesParser.companions(document, problems, properties);
         ArrivalRules arrival = ArrivalRulesParser.read(document, problems, properties, format, companions);
-        List<Column> columns =
-                ColumnsParser.read(document, problems, format, csv.header().present(), companions.parameters());
+        ReadingRulesParser reading = new ReadingRulesParser(
+                document, problems, properties, arrival.source().isPresent());
+        List<Column> columns = ColumnsParser.read(
+                document, problems, format, csv.header().present(), companions.parameters(), reading);
         FileRules fileRules = FileRulesParser.read(document, problems, properties);
         Set<String> names = columnNames(document);
         Map<String, ColumnType> types = types(columns);
@@ -90,7 +93,8 @@ final class ContractParser {
                 fileRules,
                 steps,
                 allSql,
-                report);
+                report,
+                reading.rules());
     }
 
     private static String id(ContractDocument document, ContractProblems problems) {

@@ -109,6 +109,28 @@ public record CsvDialect(
                 Optional.empty());
     }
 
+    /** The same dialect with other characters between and around fields. */
+    public CsvDialect withSigns(char between, char around, char escaping) {
+        return new CsvDialect(
+                charset,
+                between,
+                around,
+                escaping,
+                comment,
+                header,
+                decimalSeparator,
+                thousandsSeparator,
+                numberSymbols,
+                nullWords,
+                trailer);
+    }
+
+    /** The same dialect with another notation of values. */
+    public CsvDialect withValues(char decimal, char thousands, List<String> symbols, List<String> missing) {
+        return new CsvDialect(
+                charset, delimiter, quote, escape, comment, header, decimal, thousands, symbols, missing, trailer);
+    }
+
     /** The same dialect with another charset. */
     public CsvDialect in(String otherCharset) {
         return new CsvDialect(

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param preprocess steps between validation and storage
  * @param sql what goes over the typed rows after these steps
  * @param report the report for the dataset's files
+ * @param reading how far files may differ from all this
  */
 public record DatasetContract(
         String dataset,
@@ -35,12 +36,45 @@ public record DatasetContract(
         FileRules fileRules,
         List<PreprocessStep> preprocess,
         Optional<ContractSql> sql,
-        Optional<ReportBinding> report) {
+        Optional<ReportBinding> report,
+        ReadingRules reading) {
 
     /** Copies the lists. */
     public DatasetContract {
         columns = List.copyOf(columns);
         preprocess = List.copyOf(preprocess);
+    }
+
+    /** A contract that reads only what it declares. */
+    public DatasetContract(
+            String dataset,
+            String title,
+            String version,
+            String sha256,
+            ArrivalRules arrival,
+            FileFormat format,
+            Optional<String> place,
+            CsvDialect csv,
+            List<Column> columns,
+            FileRules fileRules,
+            List<PreprocessStep> preprocess,
+            Optional<ContractSql> sql,
+            Optional<ReportBinding> report) {
+        this(
+                dataset,
+                title,
+                version,
+                sha256,
+                arrival,
+                format,
+                place,
+                csv,
+                columns,
+                fileRules,
+                preprocess,
+                sql,
+                report,
+                ReadingRules.STRICT);
     }
 
     /** A contract without SQL. */
@@ -76,6 +110,38 @@ public record DatasetContract(
     /** The same contract under another name of its version. */
     public DatasetContract withVersion(String name) {
         return new DatasetContract(
-                dataset, title, name, sha256, arrival, format, place, csv, columns, fileRules, preprocess, sql, report);
+                dataset,
+                title,
+                name,
+                sha256,
+                arrival,
+                format,
+                place,
+                csv,
+                columns,
+                fileRules,
+                preprocess,
+                sql,
+                report,
+                reading);
+    }
+
+    /** The same contract for a file that is written in another way. */
+    public DatasetContract writtenAs(FileFormat otherFormat, Optional<String> otherPlace, List<Column> otherColumns) {
+        return new DatasetContract(
+                dataset,
+                title,
+                version,
+                sha256,
+                arrival,
+                otherFormat,
+                otherPlace,
+                csv,
+                otherColumns,
+                fileRules,
+                preprocess,
+                sql,
+                report,
+                reading);
     }
 }

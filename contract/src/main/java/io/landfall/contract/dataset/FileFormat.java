@@ -1,17 +1,44 @@
 package io.landfall.contract.dataset;
 
+import java.util.List;
+
 /** The format of the dataset's files ({@code customProperties: landfall.format}). */
 public enum FileFormat {
     /** Delimited text by the {@link CsvDialect}. */
-    CSV,
+    CSV("CSV", "csv", true),
     /** One JSON object a line, UTF-8. */
-    JSON_LINES,
+    JSON_LINES("JSON lines", "jsonl", true),
     /** One JSON array of objects, UTF-8. */
-    JSON_ARRAY,
+    JSON_ARRAY("JSON", "json", true),
     /** Apache Parquet. */
-    PARQUET,
+    PARQUET("Parquet", "parquet", false),
     /** Apache Avro object container. */
-    AVRO,
+    AVRO("Avro", "avro", false),
     /** One sheet of an Office Open XML workbook. */
-    XLSX
+    XLSX("XLSX", "xlsx", false);
+
+    private final String title;
+    private final String ending;
+    private final boolean text;
+
+    FileFormat(String title, String ending, boolean text) {
+        this.title = title;
+        this.ending = ending;
+        this.text = text;
+    }
+
+    /** Its name for people. */
+    public String title() {
+        return title;
+    }
+
+    /** The usual ending of its files, without the dot. */
+    public String ending() {
+        return ending;
+    }
+
+    /** Usual file names. Text formats may also be compressed. */
+    public List<String> patterns() {
+        return text ? List.of("*." + ending, "*." + ending + ".{gz,zst,bz2,zip}") : List.of("*." + ending);
+    }
 }

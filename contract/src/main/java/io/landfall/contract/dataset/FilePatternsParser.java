@@ -22,7 +22,7 @@ final class FilePatternsParser {
         this.document = document;
         this.problems = problems;
         List<String> declared = globs(include);
-        this.include = document.at(include).isMissingNode() ? standard(format) : declared;
+        this.include = document.at(include).isMissingNode() ? format.patterns() : declared;
         this.exclude = globs(exclude);
     }
 
@@ -34,18 +34,6 @@ final class FilePatternsParser {
             JsonPointer exclude,
             FileFormat format) {
         return new FilePatternsParser(document, problems, include, exclude, format);
-    }
-
-    /** Usual file names of a format. Text formats may also be compressed. */
-    static List<String> standard(FileFormat format) {
-        return switch (format) {
-            case CSV -> List.of("*.csv", "*.csv.{gz,zst,bz2,zip}");
-            case JSON_LINES -> List.of("*.jsonl", "*.jsonl.{gz,zst,bz2,zip}");
-            case JSON_ARRAY -> List.of("*.json", "*.json.{gz,zst,bz2,zip}");
-            case PARQUET -> List.of("*.parquet");
-            case AVRO -> List.of("*.avro");
-            case XLSX -> List.of("*.xlsx");
-        };
     }
 
     /** Globs of files to process. */

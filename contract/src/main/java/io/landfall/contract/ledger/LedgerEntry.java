@@ -7,6 +7,8 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.text.UntrustedText;
 import java.time.Instant;
 import java.util.Collections;
@@ -43,6 +45,7 @@ import java.util.TreeMap;
  * @param parameters values of its companions by {@code <companion>.<key>}, sorted by that name; external text
  * @param duplicateOf generation ({@code <fileId>-g<generation>}) that holds the same content, of a duplicate
  * @param codedNotes the notes for any language
+ * @param layout how the file writes its table; empty if it was read as its contract declares
  */
 public record LedgerEntry(
         FileRef file,
@@ -68,7 +71,9 @@ public record LedgerEntry(
         Optional<String> duplicateOf,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<Message> codedNotes) {
+        List<Message> codedNotes,
+
+        Optional<TableLayout> layout) {
     /** Key of the time in {@link #timings()} when the file was found to be complete in the inbox. */
     public static final String ARRIVED = "arrived";
 
@@ -136,7 +141,8 @@ public record LedgerEntry(
                 companions,
                 parameters,
                 duplicateOf,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** Whether a generation's rows count. */
@@ -165,13 +171,19 @@ public record LedgerEntry(
      * @param reason a short word for programs, such as {@code missing-columns}
      * @param message what its sender should read, in English
      * @param coded the same for any language
+     * @param question what the file waits for, if the reason is {@link Question#REASON}
      */
-    public record Failure(String stage, String reason, String message, Message coded) {
+    public record Failure(String stage, String reason, String message, Message coded, Optional<Question> question) {
 
         /** Shortens the message. */
         public Failure {
             message = UntrustedText.message(message);
             coded = coded.beside(message);
+        }
+
+        /** A failure that no answer ends. */
+        public Failure(String stage, String reason, String message, Message coded) {
+            this(stage, reason, message, coded, Optional.empty());
         }
 
         /** Takes the English text from the message. */
@@ -261,7 +273,8 @@ public record LedgerEntry(
                 kept,
                 values,
                 duplicateOf,
-                texts.isEmpty() ? List.of() : codedNotes);
+                texts.isEmpty() ? List.of() : codedNotes,
+                copy.isPresent() ? layout : Optional.empty());
     }
 
     /** The corrections that its rows were processed with, if there are any. */
@@ -297,6 +310,7 @@ public record LedgerEntry(
         private List<KeptCompanion> companions = List.of();
         private Map<String, String> parameters = Map.of();
         private Optional<String> duplicateOf = Optional.empty();
+        private Optional<TableLayout> layout = Optional.empty();
 
         private Builder(UnitRef unit, FileRef file) {
             this.unit = unit;
@@ -359,6 +373,12 @@ public record LedgerEntry(
                 rows = rows.plus(result.rows());
                 result.rejectsByRule().forEach((rule, count) -> rejectsByRule.merge(rule, count, Long::sum));
             }
+            return this;
+        }
+
+        /** How the file writes its table. */
+        public Builder layout(Optional<TableLayout> found) {
+            layout = found;
             return this;
         }
 
@@ -433,7 +453,8 @@ public record LedgerEntry(
                     companions,
                     parameters,
                     duplicateOf,
-                    notes);
+                    notes,
+                    layout);
         }
     }
 }

@@ -13,6 +13,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.dataset.FileRules.EmptyFile;
 import io.landfall.contract.dataset.FileRules.UnexpectedColumns;
+import io.landfall.contract.dataset.ReadingRules;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -139,6 +140,15 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
                 || !old.place().equals(now.place())
                 || !old.csv().equals(now.csv())) {
             breaking.add("files are read in another format");
+        }
+        if (!old.reading().equals(now.reading())) {
+            boolean stricter = now.reading().mode() == ReadingRules.Mode.STRICT
+                    && old.reading().mode() != ReadingRules.Mode.STRICT;
+            boolean rescaled = !now.reading()
+                    .percents()
+                    .entrySet()
+                    .containsAll(old.reading().percents().entrySet());
+            add(stricter || rescaled, "other headers or spellings are read");
         }
         if (!old.preprocess().equals(now.preprocess())) {
             breaking.add("preprocessing is another one");

@@ -1,6 +1,5 @@
 package io.landfall.engine.draft;
 
-import io.landfall.engine.trial.ContractTrial;
 import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
@@ -13,17 +12,18 @@ import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.contract.store.ProposedContract.Question;
+import io.landfall.engine.draft.CleanNames.Heading;
+import io.landfall.engine.draft.DialectDetector.Detected;
+import io.landfall.engine.trial.ContractTrial;
+import io.landfall.engine.trial.ContractTrial.SourceFile;
+import io.landfall.engine.validation.ColumnVector;
+import io.landfall.engine.validation.RejectedRow;
+import io.landfall.engine.validation.TypedBatch;
 import io.landfall.format.RecordReaders;
 import io.landfall.format.container.Container;
 import io.landfall.format.record.RecordReader;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.text.TextCharset;
-import io.landfall.engine.draft.CleanNames.Heading;
-import io.landfall.engine.trial.ContractTrial.SourceFile;
-import io.landfall.engine.draft.DialectDetector.Detected;
-import io.landfall.engine.validation.ColumnVector;
-import io.landfall.engine.validation.RejectedRow;
-import io.landfall.engine.validation.TypedBatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -55,7 +55,8 @@ public record ContractDraft(String yaml, DatasetContract contract, ContractTrial
      * @param charset {@link CsvDialect#FIND_CHARSET}, or the charset of a text
      * @throws io.landfall.format.source.UnreadableFileException if the file can't be read as any supported format
      */
-    public static ContractDraft of(SourceFile file, String dataset, String charset, Questions questions) throws IOException {
+    public static ContractDraft of(SourceFile file, String dataset, String charset, Questions questions)
+            throws IOException {
         FileKind kind = FileKind.of(file);
         Detected detected = switch (kind.format()) {
             case CSV -> text(file, charset, questions);
@@ -103,7 +104,8 @@ public record ContractDraft(String yaml, DatasetContract contract, ContractTrial
      * @param names what columns are called instead of what their headers give
      * @param files what moves into the dataset's folder when it is accepted
      */
-    public ProposedContract proposed(String path, List<Question> questions, Map<String, String> names, List<String> files) {
+    public ProposedContract proposed(
+            String path, List<Question> questions, Map<String, String> names, List<String> files) {
         long rows = trial.rows();
         List<RejectedLine> rejects = trial.violations().stream()
                 .flatMap(violation -> violation.examples().stream())

@@ -1,13 +1,12 @@
 package io.landfall.engine.draft;
 
-import io.landfall.engine.trial.ContractTrial;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.format.container.Container;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.text.TextCharset;
-import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.CsvDialect;
-import io.landfall.format.source.UnreadableFileException;
 import io.landfall.engine.inspection.Header;
+import io.landfall.format.source.UnreadableFileException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

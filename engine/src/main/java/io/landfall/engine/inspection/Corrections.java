@@ -1,8 +1,8 @@
 package io.landfall.engine.inspection;
 
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.KeptCompanion;
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Map;

@@ -1,7 +1,5 @@
 package io.landfall.engine.inspection;
 
-import io.landfall.format.csv.RecordRange;
-import io.landfall.format.csv.RecordScanner;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.CsvDialect;
@@ -9,20 +7,23 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Glob;
+import io.landfall.engine.inspection.Inspection.EntryCompanion;
+import io.landfall.engine.inspection.LandedFile.Entry;
 import io.landfall.format.RecordReaders;
 import io.landfall.format.container.Container;
+import io.landfall.format.csv.RecordRange;
+import io.landfall.format.csv.RecordScanner;
 import io.landfall.format.record.RecordReader;
 import io.landfall.format.record.RecordSink;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.text.TextCharset;
-import io.landfall.engine.inspection.Inspection.EntryCompanion;
-import io.landfall.engine.inspection.LandedFile.Entry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads a landed file of any format from beginning to end, and says what it is made of. */
@@ -41,6 +42,11 @@ public final class InspectContent {
     private final List<Message> notes = new ArrayList<>();
 
     public InspectContent(DatasetContract contract, long rangeBytes) {
+        this(contract, rangeBytes, Map.of());
+    }
+
+    /** Inspects with answers, by the ids of their questions. */
+    public InspectContent(DatasetContract contract, long rangeBytes, Map<String, String> answers) {
         this.contract = contract;
         this.rangeBytes = rangeBytes;
     }
@@ -166,7 +172,7 @@ public final class InspectContent {
                 rows += counter.rows;
             }
         }
-        return new Inspection("UTF-8", header, entries, ranges, notes, companions);
+        return new Inspection("UTF-8", header, entries, ranges, notes, companions, Optional.empty(), Map.of());
     }
 
     private static List<String> present(List<String> fields, List<Column> missing) {

@@ -1,10 +1,13 @@
 package io.landfall.engine.inspection;
 
-import io.landfall.format.csv.RecordRange;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.inspection.LandedFile.Entry;
+import io.landfall.format.csv.RecordRange;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * What landing found out by reading a file from beginning to end: the proof that it can be read, and the plan to do it.
@@ -15,6 +18,8 @@ import java.util.List;
  * @param ranges record-aligned ranges of them
  * @param notes what its sender should read although the file is taken
  * @param companions companions that it brings in itself
+ * @param layout how it writes its table; empty if it is read as its contract declares
+ * @param parameters what its title lines say
  */
 public record Inspection(
         String charset,
@@ -22,7 +27,9 @@ public record Inspection(
         List<Entry> entries,
         List<RecordRange> ranges,
         List<Message> notes,
-        List<EntryCompanion> companions) {
+        List<EntryCompanion> companions,
+        Optional<TableLayout> layout,
+        Map<String, String> parameters) {
 
     /** Copies the lists. */
     public Inspection {
@@ -31,6 +38,7 @@ public record Inspection(
         ranges = List.copyOf(ranges);
         notes = List.copyOf(notes);
         companions = List.copyOf(companions);
+        parameters = Map.copyOf(parameters);
     }
 
     /** A companion inside a zip. */

@@ -1,6 +1,5 @@
 package io.landfall.engine.inspection;
 
-import io.landfall.format.csv.RecordRange;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -9,8 +8,11 @@ import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.TableLayout;
+import io.landfall.format.csv.RecordRange;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,6 +37,7 @@ import java.util.Optional;
  * @param companions what came with it
  * @param parameters values of its companions by {@code <companion>.<key>}
  * @param codedNotes the notes for any language
+ * @param layout how it writes its table; empty if it is read as its contract declares
  */
 public record LandedFile(
         FileRef file,
@@ -54,7 +57,9 @@ public record LandedFile(
         Map<String, String> parameters,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<Message> codedNotes) {
+        List<Message> codedNotes,
+
+        Optional<TableLayout> layout) {
     /** Copies the collections. */
     public LandedFile {
         header = List.copyOf(header);
@@ -99,7 +104,8 @@ public record LandedFile(
                 Message.inEnglish(notes),
                 companions,
                 parameters,
-                notes);
+                notes,
+                Optional.empty());
     }
 
     /**
@@ -134,16 +140,27 @@ public record LandedFile(
     }
 
     LandedFile withHeader(List<String> names) {
-        return with(names, codedNotes, companions, parameters);
+        return with(names, codedNotes, companions, parameters, layout);
+    }
+
+    /** The same file with the layout that an inspection found, and with the parameters from its title lines. */
+    public LandedFile withLayoutOf(Inspection inspection) {
+        Map<String, String> all = new HashMap<>(inspection.parameters());
+        all.putAll(parameters);
+        return with(header, codedNotes, companions, all, inspection.layout());
     }
 
     /** The same without what was read from the file and its companions, but for its header. */
     LandedFile erased() {
-        return with(header, List.of(), KeptCompanion.seen(companions), Map.of());
+        return with(header, List.of(), KeptCompanion.seen(companions), Map.of(), Optional.empty());
     }
 
     private LandedFile with(
-            List<String> names, List<Message> texts, List<KeptCompanion> kept, Map<String, String> values) {
+            List<String> names,
+            List<Message> texts,
+            List<KeptCompanion> kept,
+            Map<String, String> values,
+            Optional<TableLayout> found) {
         return new LandedFile(
                 file,
                 bytes,
@@ -157,8 +174,10 @@ public record LandedFile(
                 names,
                 entries,
                 ranges,
-                texts,
+                Message.inEnglish(texts),
                 kept,
-                values);
+                values,
+                texts,
+                found);
     }
 }

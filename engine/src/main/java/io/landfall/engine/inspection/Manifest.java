@@ -1,10 +1,10 @@
 package io.landfall.engine.inspection;
 
-import io.landfall.format.csv.RecordRange;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.format.csv.RecordRange;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -131,6 +131,7 @@ public record Manifest(
                 .contract(contractVersion, contractSha256)
                 .time(LedgerEntry.ARRIVED, file.arrivedAt())
                 .codedNotes(file.codedNotes())
+                .layout(file.layout())
                 .companions(file.companions(), file.parameters());
         file.failure().ifPresent(entry::failed);
         file.duplicateOf().ifPresent(entry::duplicateOf);

@@ -1,14 +1,15 @@
 package io.landfall.engine.inspection;
 
-import io.landfall.format.csv.RecordScanner;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.format.container.Container;
+import io.landfall.format.csv.RecordScanner;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.text.TextCharset;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -22,7 +23,7 @@ public final class ScanInPassing implements Witness {
     private boolean begun;
     private Optional<UnreadableFileException> problem = Optional.empty();
 
-    public ScanInPassing(DatasetContract contract, long rangeBytes) {
+    public ScanInPassing(DatasetContract contract, long rangeBytes, long length, Map<String, String> answers) {
         this.contract = contract;
         this.plain = contract.format() == FileFormat.CSV && isOfBytes(contract.csv());
         this.scanner = new RecordScanner(plain ? contract.csv() : CsvDialect.DEFAULT, rangeBytes);

@@ -1,12 +1,12 @@
 package io.landfall.engine.inspection;
 
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.contract.current.CurrentRows;
 import io.landfall.contract.dataset.ContractSql;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,16 +1,17 @@
 package io.landfall.engine.inspection;
 
-import io.landfall.format.csv.RecordRange;
-import io.landfall.format.csv.RecordScanner;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.CsvDialect.Trailer;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
-import io.landfall.format.source.UnreadableFileException;
 import io.landfall.engine.inspection.Inspection.EntryCompanion;
 import io.landfall.engine.inspection.LandedFile.Entry;
+import io.landfall.format.csv.RecordRange;
+import io.landfall.format.csv.RecordScanner;
+import io.landfall.format.source.UnreadableFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Puts together what was found in the texts of a delimited file, and holds it to the contract. */
@@ -98,6 +99,6 @@ final class TextInspection {
         List<String> names = header.orElse(List.of());
         List<Message> all = new ArrayList<>(Header.check(names, contract));
         all.addAll(notes);
-        return new Inspection(charset, names, entries, ranges, all, companions);
+        return new Inspection(charset, names, entries, ranges, all, companions, Optional.empty(), Map.of());
     }
 }

@@ -1,7 +1,7 @@
 package io.landfall.engine.parsing;
 
-import io.landfall.format.csv.CsvParser;
 import io.landfall.contract.message.Message;
+import io.landfall.format.csv.CsvParser;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.text.EightBytes;
 import java.io.IOException;

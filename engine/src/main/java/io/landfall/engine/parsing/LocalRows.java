@@ -2,12 +2,12 @@ package io.landfall.engine.parsing;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.UnitRef;
-import io.landfall.format.container.Container;
-import io.landfall.format.source.ContentLimits;
-import io.landfall.format.source.Original;
 import io.landfall.engine.inspection.Corrections;
 import io.landfall.engine.inspection.LandedFile;
+import io.landfall.format.container.Container;
 import io.landfall.format.csv.RecordRange;
+import io.landfall.format.source.ContentLimits;
+import io.landfall.format.source.Original;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.landfall.engine.parsing;
 
-import io.landfall.format.csv.FieldSink;
 import io.landfall.contract.message.Message;
+import io.landfall.format.csv.FieldSink;
 import io.landfall.format.text.EightBytes;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -4,11 +4,11 @@ import io.landfall.contract.dataset.ContractSql;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.Part;
-import io.landfall.format.source.Original;
 import io.landfall.engine.inspection.LandedFile;
 import io.landfall.engine.inspection.Manifest;
 import io.landfall.engine.inspection.SqlInputs;
 import io.landfall.engine.storage.FileResult;
+import io.landfall.format.source.Original;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.landfall.engine.storage;
 
-import io.landfall.format.text.EightBytes;
 import io.landfall.engine.validation.ColumnVector;
+import io.landfall.format.text.EightBytes;
 import java.util.Arrays;
 
 /** A dictionary of texts, stored in one array. Ids are assigned in order of appearance. */

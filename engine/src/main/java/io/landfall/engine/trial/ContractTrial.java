@@ -2,7 +2,6 @@ package io.landfall.engine.trial;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.TableSample;
-import io.landfall.format.source.Original;
 import io.landfall.engine.inspection.Corrections;
 import io.landfall.engine.inspection.LandedFile;
 import io.landfall.engine.inspection.LocalInspection;
@@ -12,6 +11,7 @@ import io.landfall.engine.storage.SampleRows;
 import io.landfall.engine.validation.RejectedRow;
 import io.landfall.engine.validation.TypedBatch;
 import io.landfall.engine.validation.Validation;
+import io.landfall.format.source.Original;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -93,7 +93,8 @@ public record ContractTrial(long rows, long rejected, List<Violation> violations
     }
 
     /** Passes all validated batches to a consumer. A batch is valid until the consumer returns. */
-    public static void validate(DatasetContract contract, SourceFile file, Consumer<TypedBatch> consumer) throws IOException {
+    public static void validate(DatasetContract contract, SourceFile file, Consumer<TypedBatch> consumer)
+            throws IOException {
         LandedFile landed =
                 LocalInspection.inspect(contract, file.name(), file.original(), file.arrivedAt(), file.parameters());
         Validation validation = new Validation();
@@ -113,5 +114,6 @@ public record ContractTrial(long rows, long rejected, List<Violation> violations
      * @param parameters values of its companions, which may be limits
      * @param hdfs where the rows of other datasets lie, for SQL that reads them
      */
-    public record SourceFile(String name, Original original, Instant arrivedAt, Map<String, String> parameters, String hdfs) {}
+    public record SourceFile(
+            String name, Original original, Instant arrivedAt, Map<String, String> parameters, String hdfs) {}
 }

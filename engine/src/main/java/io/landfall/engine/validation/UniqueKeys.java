@@ -2,8 +2,8 @@ package io.landfall.engine.validation;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.message.Message;
-import io.landfall.format.text.EightBytes;
 import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.format.text.EightBytes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.landfall.engine.draft;
 
-import io.landfall.engine.trial.ContractTrial;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -10,9 +9,10 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DateLanguage;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.engine.trial.ContractTrial;
+import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.format.source.UnreadableFileException;
-import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -1,7 +1,7 @@
 package io.landfall.engine.fuzz;
 
-import io.landfall.engine.inspection.ChecksumFileFuzz;
 import io.landfall.engine.csv.DelimitedTextFuzz;
+import io.landfall.engine.inspection.ChecksumFileFuzz;
 import io.landfall.engine.inspection.ParameterFileFuzz;
 import io.landfall.engine.validation.NumberParserFuzz;
 import io.landfall.engine.validation.TimeParserFuzz;

@@ -1,7 +1,7 @@
 package io.landfall.engine.inspection;
 
-import io.landfall.engine.inspection.ChecksumFile.Kind;
 import io.landfall.engine.fuzz.Input;
+import io.landfall.engine.inspection.ChecksumFile.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 

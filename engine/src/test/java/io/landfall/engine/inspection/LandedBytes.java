@@ -27,7 +27,7 @@ public final class LandedBytes {
      */
     public static LandedFile landed(DatasetContract contract, byte[] bytes, long rangeBytes, int blockBytes)
             throws IOException {
-        ScanInPassing scan = new ScanInPassing(contract, rangeBytes);
+        ScanInPassing scan = new ScanInPassing(contract, rangeBytes, bytes.length, Map.of());
         int at = 0;
         while (at < bytes.length) {
             int length = Math.min(bytes.length - at, at == 0 ? Math.max(16, blockBytes) : blockBytes);

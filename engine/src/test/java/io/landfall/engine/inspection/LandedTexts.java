@@ -1,10 +1,10 @@
 package io.landfall.engine.inspection;
 
-import io.landfall.format.csv.RecordRange;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
+import io.landfall.format.csv.RecordRange;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

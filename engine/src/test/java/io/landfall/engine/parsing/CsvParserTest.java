@@ -1,6 +1,5 @@
 package io.landfall.engine.parsing;
 
-import io.landfall.format.csv.CsvParser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.CsvDialect;
@@ -8,6 +7,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.engine.inspection.ContractsOf;
 import io.landfall.engine.inspection.LandedTexts;
+import io.landfall.format.csv.CsvParser;
 import io.landfall.format.csv.RecordRange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.landfall.engine.parsing;
 
-import io.landfall.format.csv.CsvParser;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.engine.inspection.LandedFile;
 import io.landfall.engine.inspection.LandedTexts;
+import io.landfall.format.csv.CsvParser;
 import io.landfall.format.csv.RecordRange;
 import java.io.IOException;
 import java.nio.charset.Charset;

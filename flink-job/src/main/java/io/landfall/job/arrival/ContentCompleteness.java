@@ -1,13 +1,13 @@
 package io.landfall.job.arrival;
 
-import io.landfall.format.source.FirstBytes;
-import io.landfall.format.source.RandomAccessBytes;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.CsvDialect.Trailer;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.message.Message;
 import io.landfall.format.container.Container;
 import io.landfall.format.container.ZipDirectory;
+import io.landfall.format.source.FirstBytes;
+import io.landfall.format.source.RandomAccessBytes;
 import io.landfall.job.arrival.FolderRules.Shape;
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;

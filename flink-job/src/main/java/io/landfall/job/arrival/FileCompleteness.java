@@ -1,11 +1,11 @@
 package io.landfall.job.arrival;
 
-import io.landfall.engine.inspection.ChecksumFile;
-import io.landfall.format.source.RandomAccessBytes;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.inspection.ChecksumFile;
 import io.landfall.format.container.ZipDirectory;
+import io.landfall.format.source.RandomAccessBytes;
 import io.landfall.job.arrival.ArrivalNotice.CompanionFile;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.arrival.FolderScan.Found;

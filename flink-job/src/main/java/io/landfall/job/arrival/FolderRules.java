@@ -1,6 +1,5 @@
 package io.landfall.job.arrival;
 
-import io.landfall.engine.inspection.ChecksumFile;
 import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.CsvDialect;
@@ -8,6 +7,7 @@ import io.landfall.contract.dataset.CsvDialect.Trailer;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.text.Glob;
+import io.landfall.engine.inspection.ChecksumFile;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

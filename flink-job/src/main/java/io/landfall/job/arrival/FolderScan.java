@@ -1,9 +1,9 @@
 package io.landfall.job.arrival;
 
-import io.landfall.engine.inspection.ChecksumFile;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.inspection.ChecksumFile;
 import io.landfall.job.arrival.FolderRules.Role;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

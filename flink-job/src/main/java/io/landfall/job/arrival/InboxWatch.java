@@ -1,8 +1,8 @@
 package io.landfall.job.arrival;
 
-import io.landfall.engine.inspection.ChecksumFile;
 import io.landfall.contract.event.EventData.MountState;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.inspection.ChecksumFile;
 import io.landfall.job.arrival.InboxScan.Patience;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

@@ -1,7 +1,7 @@
 package io.landfall.job.arrival;
 
-import io.landfall.format.source.RandomAccessBytes;
 import io.landfall.contract.message.Message;
+import io.landfall.format.source.RandomAccessBytes;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

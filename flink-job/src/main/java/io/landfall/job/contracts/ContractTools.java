@@ -1,7 +1,5 @@
 package io.landfall.job.contracts;
 
-import io.landfall.engine.trial.ContractEffects;
-import io.landfall.engine.trial.ContractTrial;
 import io.landfall.contract.dataset.ContractProblem;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
@@ -14,9 +12,11 @@ import io.landfall.contract.form.InvalidFormException;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.text.UntrustedText;
-import io.landfall.format.source.UnreadableFileException;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.sql.SqlCheck;
+import io.landfall.engine.trial.ContractEffects;
+import io.landfall.engine.trial.ContractTrial;
+import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,14 +1,13 @@
 package io.landfall.job.contracts;
 
-import io.landfall.engine.draft.ChosenAnswers;
-import io.landfall.engine.draft.ContractDraft;
-import io.landfall.engine.trial.ContractTrial;
-import io.landfall.engine.trial.LocalFile;
-import io.landfall.engine.draft.Questions;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.store.ProposedContract;
-import io.landfall.job.arrival.FileNameCodec;
+import io.landfall.engine.draft.ChosenAnswers;
+import io.landfall.engine.draft.ContractDraft;
+import io.landfall.engine.draft.Questions;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
+import io.landfall.engine.trial.LocalFile;
+import io.landfall.job.arrival.FileNameCodec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

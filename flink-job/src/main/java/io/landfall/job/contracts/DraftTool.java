@@ -1,8 +1,8 @@
 package io.landfall.job.contracts;
 
-import io.landfall.engine.draft.ContractDraft;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.draft.ContractDraft;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

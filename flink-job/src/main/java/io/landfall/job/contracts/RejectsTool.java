@@ -1,9 +1,9 @@
 package io.landfall.job.contracts;
 
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.correction.ExportRejects;
 import io.landfall.job.correction.ExportRejects.Written;
-import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

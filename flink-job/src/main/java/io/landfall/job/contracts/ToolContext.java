@@ -1,13 +1,13 @@
 package io.landfall.job.contracts;
 
-import io.landfall.engine.trial.ContractTrial;
-import io.landfall.engine.trial.LocalFile;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.text.UntrustedText;
+import io.landfall.engine.inspection.LocalCompanions;
+import io.landfall.engine.trial.ContractTrial;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.trial.ContractTrial.Violation;
-import io.landfall.engine.inspection.LocalCompanions;
+import io.landfall.engine.trial.LocalFile;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

@@ -1,10 +1,5 @@
 package io.landfall.job.contracts;
 
-import io.landfall.engine.draft.ChosenAnswers;
-import io.landfall.engine.draft.CleanNames;
-import io.landfall.engine.draft.ContractDraft;
-import io.landfall.engine.draft.FileKind;
-import io.landfall.engine.draft.SimilarContract;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.ArrivalState;
 import io.landfall.contract.event.EventData.FileArrived;
@@ -14,11 +9,16 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
+import io.landfall.engine.draft.ChosenAnswers;
+import io.landfall.engine.draft.CleanNames;
+import io.landfall.engine.draft.ContractDraft;
+import io.landfall.engine.draft.FileKind;
+import io.landfall.engine.draft.SimilarContract;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.arrival.FileNameCodec;
 import io.landfall.job.config.JobContracts;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.LostFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,10 +7,10 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.source.CollectedInput;
 import io.landfall.contract.source.CollectedInputs;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.ClaimCollected;
 import io.landfall.job.landing.Claims;
-import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.util.List;
 

@@ -5,11 +5,11 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
-import io.landfall.job.config.JobContracts;
-import io.landfall.job.landing.FileHistory;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.storage.ReadSample;
+import io.landfall.job.config.JobContracts;
+import io.landfall.job.landing.FileHistory;
 import java.io.IOException;
 
 /** {@code sample}: writes the first stored rows of a file where the web page reads them. */

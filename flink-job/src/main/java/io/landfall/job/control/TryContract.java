@@ -2,9 +2,9 @@ package io.landfall.job.control;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
-import io.landfall.job.config.JobContracts;
-import io.landfall.engine.trial.ContractEffects;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.trial.ContractEffects;
+import io.landfall.job.config.JobContracts;
 import java.io.IOException;
 
 /** {@code try}: says what the contract in force would change for the newest files, which earlier ones may have judged. */

@@ -1,9 +1,9 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.InboxReader.InaccessibleException;
 import io.landfall.job.landing.InboxReader.MountException;
 import java.io.FileNotFoundException;

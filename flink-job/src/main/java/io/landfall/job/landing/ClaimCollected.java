@@ -1,9 +1,9 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.source.CollectedInput;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.arrival.ArrivalNotice;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.arrival.FormUnits;

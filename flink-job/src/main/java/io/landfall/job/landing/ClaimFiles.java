@@ -1,12 +1,12 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hashes;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.engine.hdfs.Hashes;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.arrival.ArrivalNotice.WaitingFile;
 import java.io.IOException;

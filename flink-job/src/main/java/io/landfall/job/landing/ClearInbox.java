@@ -1,6 +1,5 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.contract.dataset.ArrivalRules.After;
 import io.landfall.contract.event.EventData.FileCleared;
 import io.landfall.contract.event.StageEvent;
@@ -9,6 +8,7 @@ import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.InboxReader.InaccessibleException;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.inspection.Inspection;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.inspection.Inspection;
 import java.util.List;
 import java.util.Optional;
 

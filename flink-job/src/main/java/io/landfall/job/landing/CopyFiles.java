@@ -1,17 +1,16 @@
 package io.landfall.job.landing;
 
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.KeptCompanion;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.inspection.Inspection;
 import io.landfall.engine.inspection.ScanInPassing;
-import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.ledger.KeptCompanion;
-import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.contract.ledger.LedgerEntry.Failure;
-import io.landfall.contract.ledger.RawCopy;
-import io.landfall.contract.message.Message;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.Claim.Reprocess;
@@ -92,7 +91,11 @@ final class CopyFiles {
         boolean md5 = file.checksum().filter(sum -> sum.startsWith("md5:")).isPresent();
         Optional<CopyFile.Copy<ScanInPassing>> made;
         try {
-            made = copy.copy(input(file), md5, place.path(), () -> new ScanInPassing(contract, rangeBytes));
+            made = copy.copy(
+                    input(file),
+                    md5,
+                    place.path(),
+                    () -> new ScanInPassing(contract, rangeBytes, file.bytes(), Map.of()));
         } catch (InaccessibleException e) {
             return nothing(CopiedFile.refused(file, e.reason(), e.coded()));
         }
@@ -119,7 +122,7 @@ final class CopyFiles {
         try {
             return new CopiedFile(file, sha256, md5, scan.finish(), Optional.empty(), List.of());
         } catch (UnreadableFileException e) {
-            return CopiedFile.failed(file, sha256, new Failure("landing", e.reason(), e.coded()));
+            return CopiedFile.failed(file, sha256, e.failure("landing"));
         }
     }
 
@@ -217,19 +220,12 @@ final class CopyFiles {
 
     private CopiedFile inspected(ClaimedFile file, DatasetContract contract, byte[] content) throws IOException {
         String sha256 = Hashes.sha256(content);
-        ScanInPassing scan = new ScanInPassing(contract, rangeBytes);
-        if (content.length > 0) {
-            scan.see(content, content.length);
-        }
-        CopiedFile seen = seen(file, sha256, Optional.empty(), scan);
-        if (seen.inspection().isPresent() || seen.failure().isPresent()) {
-            return seen;
-        }
+
         try {
             Inspection inspection = new InspectContent(contract, rangeBytes).inspect(new BytesOriginal(content));
             return new CopiedFile(file, sha256, Optional.empty(), Optional.of(inspection), Optional.empty(), List.of());
         } catch (UnreadableFileException e) {
-            return CopiedFile.failed(file, sha256, new Failure("landing", e.reason(), e.coded()));
+            return CopiedFile.failed(file, sha256, e.failure("landing"));
         }
     }
 

@@ -1,7 +1,5 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.event.EventData.Dataset;
@@ -10,6 +8,8 @@ import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.PinnedContracts;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.Manifest;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.Manifest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

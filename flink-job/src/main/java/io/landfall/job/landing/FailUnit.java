@@ -1,12 +1,12 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.Manifest;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.Manifest;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;

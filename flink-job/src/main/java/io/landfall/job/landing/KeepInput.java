@@ -1,8 +1,8 @@
 package io.landfall.job.landing;
 
+import io.landfall.contract.ledger.RawCopy;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.Witness;
-import io.landfall.contract.ledger.RawCopy;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.InboxReader.InaccessibleException;

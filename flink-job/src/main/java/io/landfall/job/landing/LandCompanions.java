@@ -1,13 +1,13 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.inspection.CompanionParameters;
-import io.landfall.engine.hdfs.Hashes;
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.Witness;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hashes;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.CompanionParameters;
+import io.landfall.engine.inspection.Witness;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.arrival.ArrivalNotice.CompanionFile;
 import io.landfall.job.landing.InboxReader.InaccessibleException;

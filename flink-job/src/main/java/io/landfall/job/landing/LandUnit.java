@@ -1,13 +1,5 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.InspectContent;
-import io.landfall.engine.inspection.Inspection;
-import io.landfall.engine.inspection.LandedFile;
-import io.landfall.engine.inspection.Manifest;
-import io.landfall.engine.hdfs.PinnedContracts;
-import io.landfall.format.csv.RecordRange;
-import io.landfall.engine.inspection.SqlInputs;
 import io.landfall.contract.dataset.ArrivalRules.Checksum;
 import io.landfall.contract.dataset.ArrivalRules.Duplicates;
 import io.landfall.contract.dataset.DatasetContract;
@@ -24,11 +16,19 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.PinnedContracts;
+import io.landfall.engine.inspection.InspectContent;
+import io.landfall.engine.inspection.Inspection;
+import io.landfall.engine.inspection.LandedFile;
+import io.landfall.engine.inspection.Manifest;
+import io.landfall.engine.inspection.Manifest.Split;
+import io.landfall.engine.inspection.SqlInputs;
+import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.event.LedgerEvents;
 import io.landfall.job.landing.InboxReader.InaccessibleException;
-import io.landfall.engine.inspection.Manifest.Split;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.time.Clock;
@@ -227,7 +227,7 @@ public final class LandUnit {
             checkRows(inspection, contract);
             return landed(copied, raw.get(), inspection, companions(contract, folder, copied, inspection));
         } catch (UnreadableFileException e) {
-            return stopped(copied, raw, new Failure(STAGE, e.reason(), e.coded()));
+            return stopped(copied, raw, e.failure(STAGE));
         } catch (InaccessibleException e) {
             return stopped(copied, raw, new Failure(STAGE, e.reason(), e.coded()));
         } catch (IOException e) {
@@ -286,21 +286,22 @@ public final class LandUnit {
             CopiedFile copied, RawCopy raw, Inspection inspection, LandCompanions.Kept companions) {
         ClaimedFile claimed = copied.claimed();
         return new LandedFile(
-                claimed.file(),
-                claimed.bytes(),
-                claimed.modified(),
-                claimed.arrivedAt(),
-                copied.sha256(),
-                Optional.of(raw),
-                Optional.empty(),
-                Optional.empty(),
-                inspection.charset(),
-                inspection.header(),
-                inspection.entries(),
-                inspection.ranges(),
-                inspection.notes(),
-                companions.companions(),
-                companions.parameters());
+                        claimed.file(),
+                        claimed.bytes(),
+                        claimed.modified(),
+                        claimed.arrivedAt(),
+                        copied.sha256(),
+                        Optional.of(raw),
+                        Optional.empty(),
+                        Optional.empty(),
+                        inspection.charset(),
+                        inspection.header(),
+                        inspection.entries(),
+                        inspection.ranges(),
+                        inspection.notes(),
+                        companions.companions(),
+                        companions.parameters())
+                .withLayoutOf(inspection);
     }
 
     private static LandedFile stopped(CopiedFile copied, Optional<RawCopy> raw, Failure failure) {

@@ -1,12 +1,12 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hdfs;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.FileNotFoundException;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.landfall.job.landing;
 
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.LandedFile;
 import io.landfall.engine.inspection.Manifest;
-import io.landfall.contract.layout.Layout;
-import io.landfall.contract.layout.UnitRef;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

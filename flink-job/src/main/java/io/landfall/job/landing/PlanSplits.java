@@ -1,9 +1,8 @@
 package io.landfall.job.landing;
 
 import io.landfall.engine.inspection.LandedFile;
-import io.landfall.engine.inspection.Manifest;
-import io.landfall.format.csv.RecordRange;
 import io.landfall.engine.inspection.Manifest.Split;
+import io.landfall.format.csv.RecordRange;
 import java.util.ArrayList;
 import java.util.List;
 

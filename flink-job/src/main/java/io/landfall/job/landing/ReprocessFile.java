@@ -1,6 +1,5 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -10,6 +9,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.Claim.Reprocess;
 import java.io.IOException;
 import java.time.LocalDate;

@@ -1,10 +1,10 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hashes;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hashes;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.InboxReader.InaccessibleException;
 import java.io.EOFException;

@@ -1,11 +1,11 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.event.LedgerEvents;
 import java.io.FileNotFoundException;
 import java.io.IOException;

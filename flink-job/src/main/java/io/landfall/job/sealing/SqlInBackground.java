@@ -1,14 +1,14 @@
 package io.landfall.job.sealing;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.format.source.Original;
-import io.landfall.job.config.JobSettings;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.LandedFile;
 import io.landfall.engine.inspection.Manifest;
 import io.landfall.engine.sql.ApplySql;
 import io.landfall.engine.sql.TypedFile;
 import io.landfall.engine.storage.FileResult;
+import io.landfall.format.source.Original;
+import io.landfall.job.config.JobSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,8 +1,13 @@
 package io.landfall.job.sql;
 
-import java.sql.SQLException;
 import java.io.IOException;
-/** The name under which release 1.0 started the process for a contract's SQL. */
-final class SqlWork { private SqlWork() {}
+import java.sql.SQLException;
 
-public static void main(String[] arguments) throws SQLException, IOException { io.landfall.engine.sql.SqlWork.main(arguments); } }
+/** The name under which release 1.0 started the process for a contract's SQL. */
+final class SqlWork {
+    private SqlWork() {}
+
+    public static void main(String[] arguments) throws SQLException, IOException {
+        io.landfall.engine.sql.SqlWork.main(arguments);
+    }
+}

@@ -1,9 +1,9 @@
 package io.landfall.job.storage;
 
-import io.landfall.engine.storage.FileResult;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
+import io.landfall.engine.storage.FileResult;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.landfall.job.storage;
 
-import io.landfall.engine.storage.RowGroupPool;
-import io.landfall.engine.storage.StoredSplit;
-import io.landfall.engine.storage.WriteBehind;
-import io.landfall.job.config.JobSettings;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.parsing.UnitSplit;
+import io.landfall.engine.storage.RowGroupPool;
+import io.landfall.engine.storage.StoredSplit;
+import io.landfall.engine.storage.WriteBehind;
 import io.landfall.engine.validation.TypedBatch;
+import io.landfall.job.config.JobSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

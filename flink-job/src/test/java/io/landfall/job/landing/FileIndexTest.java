@@ -1,7 +1,5 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hashes;
-import io.landfall.engine.hdfs.Hdfs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.layout.FileRef;
@@ -9,6 +7,8 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.engine.hdfs.Hashes;
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.Manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.layout.UnitRef;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.Manifest;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;

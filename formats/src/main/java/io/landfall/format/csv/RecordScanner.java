@@ -133,7 +133,8 @@ public final class RecordScanner {
      * @param ranges at least one, from start to end without a gap
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    public record Scanned(byte[] header, byte[] first, byte[] trailer, long start, long end, List<RecordRange> ranges) {}
+    public record Scanned(
+            byte[] header, byte[] first, byte[] trailer, long start, long end, List<RecordRange> ranges) {}
 
     /** Takes the next bytes of the text. */
     public void scan(byte[] bytes, int offset, int length) throws UnreadableFileException {

@@ -1,7 +1,10 @@
 package io.landfall.format.source;
 
+import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * The content of a file is damaged or contradicts its contract, so that the file can't be processed. Any other
@@ -15,6 +18,7 @@ public final class UnreadableFileException extends IOException {
 
     private final String reason;
     private final Message coded;
+    private final transient Optional<Question> question;
 
     /**
      * Creates the exception.
@@ -23,9 +27,29 @@ public final class UnreadableFileException extends IOException {
      * @param explanation message for the file's sender: where, what is wrong, how to correct it
      */
     public UnreadableFileException(String reason, Message explanation) {
+        this(reason, explanation, Optional.empty());
+    }
+
+    /** The file can be read as soon as someone answers. */
+    public UnreadableFileException(Question question) {
+        this(Question.REASON, question.text(), Optional.of(question));
+    }
+
+    private UnreadableFileException(String reason, Message explanation, Optional<Question> question) {
         super(explanation.english());
+        this.question = question;
         this.coded = explanation;
         this.reason = reason;
+    }
+
+    /** What the file waits for, unless it is refused. */
+    public Optional<Question> question() {
+        return question;
+    }
+
+    /** As the ledger records it. */
+    public Failure failure(String stage) {
+        return new Failure(stage, reason, explanation(), coded, question);
     }
 
     /** The error code. */

@@ -1,0 +1,58 @@
+package io.landfall.contract.dataset;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * How far a file may differ from what its contract declares.
+ *
+ * @param open topics on which the declaration is only an assumption ({@code landfall.open}), such as {@code date-order:day}
+ * @param aliases other headers, by the name of the column ({@code landfall.aliases})
+ * @param nullWords words for a missing value, by the name of the column ({@code landfall.nullWords})
+ * @param percents scales, by the name of the column ({@code landfall.percent})
+ */
+public record ReadingRules(
+        Mode mode,
+        List<String> open,
+        Map<String, List<String>> aliases,
+        Map<String, List<String>> nullWords,
+        Map<String, Percent> percents) {
+    /** Only what is declared. */
+    public static final ReadingRules STRICT = new ReadingRules(Mode.STRICT, List.of(), Map.of(), Map.of(), Map.of());
+
+    /** Copies the collections. */
+    public ReadingRules {
+        open = List.copyOf(open);
+        aliases = Map.copyOf(aliases);
+        nullWords = Map.copyOf(nullWords);
+        percents = Map.copyOf(percents);
+    }
+
+    /** The values of {@code landfall.reading}. */
+    public enum Mode {
+        /** Any usual spelling is read, and what is ambiguous is asked. */
+        ASK,
+        /** The property is absent: likewise, but a file that release 1.0 sealed gets a warning in place of a question. */
+        COMPATIBLE,
+        /** Only what is declared. */
+        STRICT
+    }
+
+    /** What {@code 12 %} is stored as. */
+    public enum Percent {
+        /** 12. */
+        POINTS,
+        /** 0.12. */
+        FRACTION
+    }
+
+    /** The other headers of a column. */
+    public List<String> aliasesOf(Column column) {
+        return aliases.getOrDefault(column.name(), List.of());
+    }
+
+    /** The words for a missing value that only this column has. */
+    public List<String> nullWordsOf(Column column) {
+        return nullWords.getOrDefault(column.name(), List.of());
+    }
+}

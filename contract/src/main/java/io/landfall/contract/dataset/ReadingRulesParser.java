@@ -1,0 +1,75 @@
+package io.landfall.contract.dataset;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.dataset.ReadingRules.Percent;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Parses {@code landfall.reading} and the properties that go with it. */
+final class ReadingRulesParser {
+    static final String READING = "landfall.reading";
+    static final String OPEN = "landfall.open";
+    static final String ALIASES = "landfall.aliases";
+    static final String NULL_WORDS = "landfall.nullWords";
+    static final String PERCENT = "landfall.percent";
+
+    private final ContractDocument document;
+    private final ContractProblems problems;
+    private final Mode mode;
+    private final List<String> open;
+    private final Map<String, List<String>> aliases = new HashMap<>();
+    private final Map<String, List<String>> nullWords = new HashMap<>();
+    private final Map<String, Percent> percents = new HashMap<>();
+    private final Map<String, String> owners = new HashMap<>();
+
+    /** Rows from APIs and topics are strict by default, since no person writes them. */
+    ReadingRulesParser(
+            ContractDocument document, ContractProblems problems, CustomProperties properties, boolean isFeed) {
+        this.document = document;
+        this.problems = problems;
+        this.mode = document.choice(properties.value(READING), isFeed ? Mode.STRICT : Mode.COMPATIBLE);
+        this.open = texts(properties.value(OPEN));
+    }
+
+    /** Parses the properties of a column. */
+    void add(Column column, CustomProperties properties) {
+        for (String property : List.of(ALIASES, PERCENT)) {
+            if (mode == Mode.STRICT && !document.at(properties.value(property)).isMissingNode()) {
+                problems.value(
+                        properties.value(property), "has no effect on strict reading; set " + READING + " to ask");
+            }
+        }
+        List<String> names = texts(properties.value(ALIASES));
+        for (String name : names) {
+            String owner = owners.putIfAbsent(name, column.name());
+            if (owner != null) {
+                problems.value(
+                        properties.value(ALIASES),
+                        MessageExcerpt.quoted(name) + " is an alias of " + owner + " too; keep one");
+            }
+        }
+        if (!names.isEmpty()) {
+            aliases.put(column.name(), names);
+        }
+        List<String> words = texts(properties.value(NULL_WORDS));
+        if (!words.isEmpty()) {
+            nullWords.put(column.name(), words);
+        }
+        if (document.text(properties.value(PERCENT)).isPresent()) {
+            percents.put(column.name(), document.choice(properties.value(PERCENT), Percent.POINTS));
+        }
+    }
+
+    ReadingRules rules() {
+        return new ReadingRules(mode, open, aliases, nullWords, percents);
+    }
+
+    private List<String> texts(JsonPointer place) {
+        List<String> texts = new ArrayList<>();
+        document.at(place).forEach(text -> texts.add(text.asText()));
+        return texts;
+    }
+}

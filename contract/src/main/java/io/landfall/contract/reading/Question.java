@@ -1,0 +1,85 @@
+package io.landfall.contract.reading;
+
+import io.landfall.contract.message.Message;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * What a person must decide before the rows of a file count.
+ *
+ * @param subject what it is about, such as the name of a column; may be empty
+ * @param scope a hash of the file's header, or of whatever else limits the files that one answer fits
+ * @param choices two or three, the likeliest first
+ */
+public record Question(Kind kind, String subject, String scope, Message text, List<Choice> choices) {
+    /** Reason of the failure of a file that waits for an answer. */
+    public static final String REASON = "question";
+
+    /** The answer that none of the file's rows shall count. */
+    public static final String REFUSE = "refuse";
+
+    /** Starts an answer to {@link Kind#COLUMN} that names a header. */
+    public static final String HEADER_PREFIX = "header:";
+
+    /** Copies the list. */
+    public Question {
+        choices = List.copyOf(choices);
+    }
+
+    /** What can be asked. */
+    public enum Kind {
+        CHARSET,
+        HEADER,
+        UNNAMED_FIELD,
+        COLUMN,
+        UNIT,
+        DECIMAL,
+        PERCENT,
+        DATE_ORDER,
+        TOTAL,
+        UNSEEN_ROWS;
+
+        /** Whether an answer can hold for later files. */
+        public boolean canLast() {
+            return this != TOTAL;
+        }
+
+        /** The name of such a question in {@code landfall.open}, such as {@code date-order:day}. */
+        public String topic(String subject) {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-') + (subject.isEmpty() ? "" : ":" + subject);
+        }
+    }
+
+    /**
+     * One answer.
+     *
+     * @param value what is recorded
+     * @param columns headers of the preview
+     * @param rows the first rows that this answer gives; none if it refuses the file, or if they are not known
+     */
+    public record Choice(String value, Message label, List<String> columns, List<List<String>> rows) {
+        /** Copies the lists. */
+        public Choice {
+            columns = List.copyOf(columns);
+            rows = rows.stream().map(List::copyOf).toList();
+        }
+
+        /** Without a preview. */
+        public Choice(String value, Message label) {
+            this(value, label, List.of(), List.of());
+        }
+    }
+
+    /** Equal for all files of a dataset that raise the same question. */
+    public String id() {
+        return kind.topic(subject) + "@" + scope;
+    }
+
+    /** The other name of the column {@link #subject()} that an answer confirms, if it does. */
+    public Optional<String> alias(String answer) {
+        return kind == Kind.COLUMN && answer.startsWith(HEADER_PREFIX)
+                ? Optional.of(answer.substring(HEADER_PREFIX.length()))
+                : Optional.empty();
+    }
+}

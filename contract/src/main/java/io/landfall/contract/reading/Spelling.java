@@ -1,0 +1,55 @@
+package io.landfall.contract.reading;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How a column of one file writes its values. Besides this, every usual spelling is read that has only one meaning.
+ *
+ * @param decimal the decimal separator; empty if it is not known
+ * @param order of the numbers in a date
+ * @param format pattern of most dates and times, which is tried first; empty if there is none
+ * @param currency ISO code of the currency that amounts may name; empty if there is none
+ * @param missing words for a missing value
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record Spelling(
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String decimal,
+        Optional<DateOrder> order,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String format,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String currency,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> missing,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Trait> traits) {
+    /** Copies the lists. */
+    public Spelling {
+        missing = List.copyOf(missing);
+        traits = List.copyOf(traits);
+    }
+
+    /** Orders of day, month and year. */
+    public enum DateOrder {
+        DMY,
+        MDY,
+        YMD
+    }
+
+    /** What else there is to know. */
+    public enum Trait {
+        /** Spaces around a text are no part of it. */
+        PADDED,
+        /** {@code 12 %} is 12. */
+        PERCENT_POINTS,
+        /** {@code 12 %} is 0.12. */
+        PERCENT_FRACTION,
+        /** Dates are numbers of days, as spreadsheets count them. */
+        SERIAL_DATES
+    }
+
+    /** A spelling that needs no decision on numbers and dates. */
+    public static Spelling of(List<String> missing, List<Trait> traits) {
+        return new Spelling("", Optional.empty(), "", "", missing, traits);
+    }
+}

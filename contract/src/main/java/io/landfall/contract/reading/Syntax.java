@@ -1,0 +1,113 @@
+package io.landfall.contract.reading;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.message.Message;
+import java.util.List;
+
+/**
+ * How the bytes of a table become cells.
+ *
+ * @param signs of text: the delimiter, then the quote and the escape character if there are any
+ * @param cuts of aligned text: the character at which each field after the first begins, from 0
+ * @param place of JSON: the path to the rows; empty for the top
+ * @param names of JSON: the name for the keys, or the names for the values of each array
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record Syntax(
+        Kind kind,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String signs,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Integer> cuts,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String place,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> names) {
+    /** Copies the lists. */
+    public Syntax {
+        cuts = List.copyOf(cuts);
+        names = List.copyOf(names);
+    }
+
+    /** The grammars. */
+    public enum Kind {
+        /** RFC 4180. */
+        DELIMITED,
+        /** A record a line; quotes count only around a whole field, with or without spaces. */
+        LOOSE_QUOTES,
+        /** Fields at fixed places. */
+        ALIGNED,
+        /** Any number of spaces between fields. */
+        SPACES,
+        /** Records that name their fields. */
+        RECORDS,
+        /** A JSON object with a key for each row. */
+        KEYED,
+        /** A JSON array for each row. */
+        ARRAYS,
+        /** Likewise, and the first array has the names. */
+        HEADED_ARRAYS
+    }
+
+    /** A syntax of text. */
+    public static Syntax ofText(Kind kind, String signs) {
+        return new Syntax(kind, signs, List.of(), "", List.of());
+    }
+
+    /** A syntax of records. */
+    public static Syntax ofRecords(Kind kind, String place, List<String> names) {
+        return new Syntax(kind, "", List.of(), place, names);
+    }
+
+    /** What a contract declares for text. */
+    public static Syntax of(CsvDialect dialect) {
+        String signs = "" + dialect.delimiter() + dialect.quote() + dialect.escape();
+        int end = dialect.escape() != CsvDialect.NONE ? 3 : dialect.quote() != CsvDialect.NONE ? 2 : 1;
+        return ofText(Kind.DELIMITED, signs.substring(0, end));
+    }
+
+    /** The delimiter, or {@link CsvDialect#NONE}. */
+    public char delimiter() {
+        return sign(0);
+    }
+
+    /** The quote, or {@link CsvDialect#NONE}. */
+    public char quote() {
+        return sign(1);
+    }
+
+    /** The escape character, or {@link CsvDialect#NONE}. */
+    public char escape() {
+        return sign(2);
+    }
+
+    private char sign(int index) {
+        return index < signs.length() ? signs.charAt(index) : CsvDialect.NONE;
+    }
+
+    /** Whether the text is rewritten as CSV in UTF-8 before it is parsed. */
+    public boolean needsRewriting() {
+        return kind == Kind.LOOSE_QUOTES || kind == Kind.ALIGNED || kind == Kind.SPACES;
+    }
+
+    /** For people; empty if there is nothing to say. */
+    public Message inWords() {
+        return switch (kind) {
+            case DELIMITED -> delimiterInWords();
+            case LOOSE_QUOTES -> Message.of("layout.loose-quotes").with("delimiter", delimiterInWords());
+            case ALIGNED, SPACES -> Message.of("layout.spaces");
+            case RECORDS ->
+                place.isEmpty() ? Message.NONE : Message.of("layout.place").with("place", place);
+            case KEYED -> Message.of("layout.keyed");
+            case ARRAYS, HEADED_ARRAYS -> Message.of("layout.arrays");
+        };
+    }
+
+    private Message delimiterInWords() {
+        return switch (delimiter()) {
+            case ',' -> Message.of("layout.commas");
+            case ';' -> Message.of("layout.semicolons");
+            case '\t' -> Message.of("layout.tabs");
+            default -> Message.of("layout.delimiter").with("sign", delimiter());
+        };
+    }
+}

@@ -1,0 +1,35 @@
+package io.landfall.contract.reading;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The layout of one entry of a file.
+ *
+ * @param entry its number in the container, from 0
+ * @param spellings by the names of the columns whose values are not all written as declared
+ * @param total the last total row
+ * @param sampled whether only head and tail were examined, so that processing must check the rest
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record Table(
+        int entry,
+        Syntax syntax,
+        Lines lines,
+        Fields fields,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Spelling> spellings,
+        Optional<Total> total,
+        boolean sampled) {
+    /** Copies the map. */
+    public Table {
+        spellings = Map.copyOf(spellings);
+    }
+
+    /** The same table after its total was checked. */
+    public Table withTotal(Total checked) {
+        return new Table(entry, syntax, lines, fields, spellings, Optional.of(checked), sampled);
+    }
+}

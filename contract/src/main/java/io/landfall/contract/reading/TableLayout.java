@@ -1,0 +1,59 @@
+package io.landfall.contract.reading;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * How one file writes its table. It is found when the file lands and never changes, so that every later reading gives the
+ * same rows. A file without a layout is read as its contract declares.
+ *
+ * @param tables one for each entry of the file that has rows, in order
+ * @param answers the answers that it depends on, by {@link Question#id()}
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record TableLayout(
+        FileFormat format,
+        String charset,
+        List<Table> tables,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> answers) {
+    /** Copies the collections. */
+    public TableLayout {
+        tables = List.copyOf(tables);
+        answers = Map.copyOf(answers);
+    }
+
+    /** The same layout with other tables. */
+    public TableLayout withTables(List<Table> others) {
+        return new TableLayout(format, charset, others, answers);
+    }
+
+    /** Such as "Windows-1251, semicolons, header in line 4, total in line 212, agrees". */
+    public Message inWords() {
+        List<Message> words = new ArrayList<>();
+        Table first = tables.get(0);
+        if (format == FileFormat.CSV) {
+            words.add(Message.text(charset.replace("windows-", "Windows-")));
+            words.add(first.syntax().inWords());
+            words.add(
+                    first.lines().header() == 0
+                            ? Message.of("layout.no-header")
+                            : Message.of("layout.header")
+                                    .with("line", first.lines().header()));
+        } else {
+            words.add(Message.text(format.title()));
+            first.syntax().inWords().ifAny().ifPresent(words::add);
+        }
+        first.total().map(Total::inWords).ifPresent(words::add);
+        if (tables.size() > 1) {
+            words.add(Message.of("layout.tables").with("count", tables.size()));
+        }
+        return Phrases.first(words, words.size());
+    }
+}
