@@ -1,5 +1,5 @@
 /**
- * Readers of file formats, with a package for each. {@link RecordReaders} creates the reader for the format that a
+ * Readers of file formats, with a package for each. {@link Formats} creates the reader for the format that a
  * contract declares.
  */
 @NullMarked

@@ -158,7 +158,7 @@ final class HostileRun {
         MemoryOriginal original = new MemoryOriginal(file);
         try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
             for (Container.Entry entry : container.entries()) {
-                try (RecordReader reader = RecordReaders.open(contract, container, entry.number())) {
+                try (RecordReader reader = Formats.open(contract, container, entry.number())) {
                     Ignored sink = new Ignored();
                     while (reader.read(sink)) {
                         sink.rows = 0;

@@ -48,7 +48,7 @@ public final class ReadRecords implements RecordSink {
     }
 
     public static ReadRecords of(DatasetContract contract, Container container, int entry) throws IOException {
-        try (RecordReader reader = RecordReaders.open(contract, container, entry)) {
+        try (RecordReader reader = Formats.open(contract, container, entry)) {
             ReadRecords records = new ReadRecords(reader.fields());
             while (reader.read(records)) {
                 records.inPortion = 0;

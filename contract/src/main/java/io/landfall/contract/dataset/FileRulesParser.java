@@ -65,7 +65,12 @@ final class FileRulesParser {
             problems.value(emptyPlace, "'seal' contradicts rowCount, which asks for " + least + " or more rows");
         }
         return new FileRules(
-                document.choice(properties.value(UNEXPECTED_COLUMNS), UnexpectedColumns.IGNORE),
+                document.choice(
+                        properties.value(UNEXPECTED_COLUMNS),
+                        document.text(properties.value(ReadingRulesParser.READING))
+                                        .equals(Optional.of("ask"))
+                                ? UnexpectedColumns.WARN
+                                : UnexpectedColumns.IGNORE),
                 least,
                 declared.maxRows.orElse(Long.MAX_VALUE),
                 declared.rejected,

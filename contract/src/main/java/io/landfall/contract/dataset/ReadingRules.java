@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * How far a file may differ from what its contract declares.
  *
- * @param open topics on which the declaration is only an assumption ({@code landfall.open}), such as {@code date-order:day}
+ * @param open topics on which the declaration is only an assumption ({@code landfall.open}), such as {@code date-order}
  * @param aliases other headers, by the name of the column ({@code landfall.aliases})
  * @param nullWords words for a missing value, by the name of the column ({@code landfall.nullWords})
  * @param percents scales, by the name of the column ({@code landfall.percent})

@@ -45,7 +45,7 @@ public record Question(Kind kind, String subject, String scope, Message text, Li
             return this != TOTAL;
         }
 
-        /** The name of such a question in {@code landfall.open}, such as {@code date-order:day}. */
+        /** The name of such a question in {@code landfall.open}, such as {@code date-order}. */
         public String topic(String subject) {
             return name().toLowerCase(Locale.ROOT).replace('_', '-') + (subject.isEmpty() ? "" : ":" + subject);
         }

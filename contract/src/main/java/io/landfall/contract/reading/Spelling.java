@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param decimal the decimal separator; empty if it is not known
  * @param order of the numbers in a date
- * @param format pattern of most dates and times, which is tried first; empty if there is none
+ * @param format patterns of dates and times in place of the declared ones; empty if those hold
  * @param currency ISO code of the currency that amounts may name; empty if there is none
  * @param missing words for a missing value
  */

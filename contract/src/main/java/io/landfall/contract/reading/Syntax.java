@@ -53,6 +53,11 @@ public record Syntax(
         return new Syntax(kind, signs, List.of(), "", List.of());
     }
 
+    /** Records that name their fields. */
+    public static Syntax ofRecords(String place) {
+        return ofRecords(Kind.RECORDS, place, List.of());
+    }
+
     /** A syntax of records. */
     public static Syntax ofRecords(Kind kind, String place, List<String> names) {
         return new Syntax(kind, "", List.of(), place, names);

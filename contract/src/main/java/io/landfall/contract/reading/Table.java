@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param spellings by the names of the columns whose values are not all written as declared
  * @param total the last total row
  * @param sampled whether only head and tail were examined, so that processing must check the rest
+ * @param charset empty if it is that of the file's first table
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Table(
@@ -22,14 +23,32 @@ public record Table(
         Fields fields,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Spelling> spellings,
         Optional<Total> total,
-        boolean sampled) {
+        boolean sampled,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String charset) {
     /** Copies the map. */
     public Table {
         spellings = Map.copyOf(spellings);
     }
 
+    /** A table in the charset of its file. */
+    public Table(
+            int entry,
+            Syntax syntax,
+            Lines lines,
+            Fields fields,
+            Map<String, Spelling> spellings,
+            Optional<Total> total,
+            boolean sampled) {
+        this(entry, syntax, lines, fields, spellings, total, sampled, "");
+    }
+
+    /** The same table in a charset of its own. */
+    public Table in(String own) {
+        return new Table(entry, syntax, lines, fields, spellings, total, sampled, own);
+    }
+
     /** The same table after its total was checked. */
     public Table withTotal(Total checked) {
-        return new Table(entry, syntax, lines, fields, spellings, Optional.of(checked), sampled);
+        return new Table(entry, syntax, lines, fields, spellings, Optional.of(checked), sampled, charset);
     }
 }

@@ -29,6 +29,11 @@ public record TableLayout(
         answers = Map.copyOf(answers);
     }
 
+    /** The charset of one of its tables. */
+    public String charsetOf(Table table) {
+        return table.charset().isEmpty() ? charset : table.charset();
+    }
+
     /** The same layout with other tables. */
     public TableLayout withTables(List<Table> others) {
         return new TableLayout(format, charset, others, answers);

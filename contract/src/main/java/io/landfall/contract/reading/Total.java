@@ -10,7 +10,7 @@ import java.util.Map;
  * A row with the sums of the rows above it.
  *
  * @param label its text, such as "Total"; external text
- * @param values its numbers with a decimal point, by the names of the columns; kept until they are checked
+ * @param values its numbers as written, by the numbers of their fields from 0; kept until they are checked
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Total(

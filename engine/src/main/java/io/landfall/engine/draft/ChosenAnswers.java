@@ -36,6 +36,11 @@ public final class ChosenAnswers implements Questions {
         return names.getOrDefault(column, column);
     }
 
+    @Override
+    public boolean isAnswered() {
+        return asked.size() <= chosen.size();
+    }
+
     /** What was asked so far. */
     public List<Question> asked() {
         return List.copyOf(asked);

@@ -1,5 +1,7 @@
 package io.landfall.engine.draft;
 
+import java.util.List;
+
 /**
  * A drafted column.
  *
@@ -8,9 +10,10 @@ package io.landfall.engine.draft;
  * @param position number of its field from 1 if the header does not identify it, else 0
  * @param unit unit of measure from the header; empty if there is none
  * @param type its type
- * @param required whether every row has a value
+ * @param required whether a row means nothing without it
  * @param remark what was seen, for people; empty if there is nothing to say
  * @param values what distinguishes them
+ * @param nullWords words for a missing value
  */
 record ColumnDraft(
         String name,
@@ -20,7 +23,8 @@ record ColumnDraft(
         DeclaredType type,
         boolean required,
         String remark,
-        Values values) {
+        Values values,
+        List<String> nullWords) {
 
     /** What is special about the values of a column. */
     enum Values {
@@ -28,6 +32,10 @@ record ColumnDraft(
         ANY,
         /** Each is there once. */
         UNIQUE,
+        /** The same, and the header calls it a key. */
+        KEY,
+        /** Numbers with a percent sign. */
+        PERCENTS,
         /** A few texts, each of them often. */
         CHOICES
     }
@@ -38,10 +46,11 @@ record ColumnDraft(
      * @param logicalType such as {@code number}
      * @param format pattern of a date or timestamp; empty for the default
      * @param language of month names; empty for the default
+     * @param physicalType such as {@code decimal(18,2)}; empty for the default
      */
-    record DeclaredType(String logicalType, String format, String language) {
+    record DeclaredType(String logicalType, String format, String language, String physicalType) {
         static DeclaredType of(String logicalType) {
-            return new DeclaredType(logicalType, "", "");
+            return new DeclaredType(logicalType, "", "", "");
         }
     }
 }

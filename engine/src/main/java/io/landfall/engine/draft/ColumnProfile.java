@@ -1,225 +1,221 @@
 package io.landfall.engine.draft;
 
-import io.landfall.contract.dataset.CsvDialect;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import io.landfall.contract.reading.Spelling.DateOrder;
+import io.landfall.engine.layout.CellKind;
+import io.landfall.engine.layout.NumberEvidence;
+import io.landfall.engine.layout.TimeEvidence;
+import io.landfall.engine.value.SpelledValue;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.WrittenNumber;
+import io.landfall.engine.value.WrittenTime;
+import io.landfall.format.record.Row;
+import java.math.BigDecimal;
+import java.util.BitSet;
+import java.util.EnumMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 
-/** What the values of one column have in common. Reads every value once, and keeps a limited number of them. */
+/**
+ * What the values of one column have in common. Of a long column it examines the first values, then every value of a new
+ * shape, and some of the others.
+ */
 final class ColumnProfile {
-    /** Words that mean a missing value in a column of numbers or dates. */
-    static final List<String> NULL_WORDS = List.of(
-            "NA", "N/A", "n/a", "na", "NULL", "null", "None", "NaN", "nan", "-", "--", "---", "?", "н/д", "Н/Д");
-
     /** A longer list of values is no list of choices. */
     static final int MOST_CHOICES = 12;
 
-    /** Longer integers do not fit into 64 bits. */
-    private static final int MOST_DIGITS = 18;
+    private static final int MAX_MISSING_WORDS = 20;
+    private static final int MAX_SHAPES = 1_000;
+    private static final int EVERY = 256;
+    private static final Pattern BARE_EXPONENT = Pattern.compile("\\d+[eE]\\d+");
 
-    private static final int LONGEST_CHOICE = 40;
-    private static final int MOST_KEYS = 100_000;
+    /** What values can be; one value may be several. */
+    enum Sign {
+        VALUE,
+        EMPTY,
+        MISSING_WORD,
+        NUMBER,
+        DATE,
+        TIMESTAMP,
+        CLOCK,
+        BOOLEAN,
+        BOUND,
+        DIGITS,
+        ZEROS,
+        PLUS,
+        BARE_EXPONENT,
+        WRAPPED,
+        DOTTED,
+        UNEVEN,
+        TRAILING_ZERO
+    }
 
-    /** Texts that are tried as dates before the column counts as one without dates. */
-    private static final int TRIED = 200;
+    final String header;
+    final String unit;
+    final NumberEvidence numbers = new NumberEvidence();
+    final TimeEvidence times = new TimeEvidence();
+    final Set<String> missingWords = new TreeSet<>();
+    final Set<String> words = new TreeSet<>();
+    final Set<String> symbols = new TreeSet<>();
+    final Set<Character> separators = new TreeSet<>();
 
-    private final byte decimal;
-    private final byte[] thousands;
-    private final TimePatterns times = new TimePatterns();
-    private final TimePatterns clock = new TimePatterns();
-    private final Map<String, Long> words = new HashMap<>();
+    /** The lengths of the values that are only digits. */
+    final BitSet lengths = new BitSet();
+
+    String decimal = "";
+    DateOrder order = DateOrder.DMY;
+
+    private final NumberProfile withPoint = new NumberProfile();
+    private final NumberProfile withComma = new NumberProfile();
+    private final Map<Sign, Long> counts = new EnumMap<>(Sign.class);
     private final Set<Long> keys = new HashSet<>();
+    private final Set<Integer> shapes = new HashSet<>();
+    private final int examined;
+    private long seen;
     private boolean unique = true;
-    private long missing;
-    private long values;
-    private long integers;
-    private long fractions;
-    private long codes;
-    private long dated;
-    private long clocks;
-    private long tried;
-    private double least = Double.POSITIVE_INFINITY;
-    private double most = Double.NEGATIVE_INFINITY;
 
-    /** A column without values so far. */
-    ColumnProfile(CsvDialect dialect) {
-        this.decimal = (byte) dialect.decimalSeparator();
-        char separator = dialect.thousandsSeparator();
-        this.thousands = separator == CsvDialect.NONE
-                ? new byte[0]
-                : String.valueOf(separator).getBytes(StandardCharsets.UTF_8);
+    /** A column of which the first {@code examined} values are all looked at. */
+    ColumnProfile(String header, String unit, int examined) {
+        this.header = header;
+        this.unit = unit;
+        this.examined = examined;
     }
 
-    void addMissing() {
-        missing++;
-    }
-
-    /** Adds a value in UTF-8. */
-    void add(byte[] bytes, int start, int length) {
-        values++;
-        if (unique) {
-            unique = keys.size() < MOST_KEYS && keys.add(hash(bytes, start, length));
-            if (!unique) {
-                keys.clear();
-            }
-        }
-        if (!addNumber(bytes, start, length)) {
-            addText(bytes, start, length);
-        } else if (length == 8) {
-            dated += times.add(new String(bytes, start, length, StandardCharsets.UTF_8)) ? 1 : 0;
-        }
-    }
-
-    private static long hash(byte[] bytes, int start, int length) {
-        long hash = 0xCBF29CE484222325L;
-        for (int i = start; i < start + length; i++) {
-            hash = (hash ^ bytes[i]) * 0x100000001B3L;
-        }
-        return hash;
-    }
-
-    private void addText(byte[] bytes, int start, int length) {
-        boolean mayBeTime = dated + clocks > 0 || tried < TRIED;
-        boolean mayBeChoice = length <= LONGEST_CHOICE && words.size() <= MOST_CHOICES;
-        if (!mayBeTime && !mayBeChoice) {
+    void add(String cell) {
+        if (++seen > examined && seen % EVERY != 0 && (shapes.size() >= MAX_SHAPES || !shapes.add(shape(cell)))) {
             return;
         }
-        String text = new String(bytes, start, length, StandardCharsets.UTF_8);
-        if (mayBeTime) {
-            tried++;
-            if (times.add(text)) {
-                dated++;
-                return;
-            }
-            if (clock.addTimeOfDay(text)) {
-                clocks++;
-                return;
-            }
+        String text = SpelledValue.unwrapped(cell);
+        count(text.isEmpty() ? Sign.EMPTY : Sign.VALUE, true);
+        count(Sign.WRAPPED, text.length() < cell.length());
+        if (text.isEmpty()) {
+            return;
         }
-        if (mayBeChoice || words.containsKey(text)) {
-            words.merge(text, 1L, Long::sum);
+        unique = unique
+                && (seen > examined
+                        || keys.add(text.chars().asLongStream().reduce(0, (hash, c) -> (hash ^ c) * 0x100000001B3L)));
+        if (words.size() <= MOST_CHOICES) {
+            words.add(text);
+        }
+        Optional<WrittenNumber> number = WrittenNumber.of(text);
+        number.ifPresent(found -> addNumber(found, text));
+        if (number.isEmpty() || text.length() >= 8) {
+            WrittenTime.of(text).ifPresent(time -> addTime(time, text));
+        }
+        if (number.isEmpty()) {
+            addWord(text);
         }
     }
 
-    /** Counts the value if it is a number, with digits and separators only. */
-    private boolean addNumber(byte[] bytes, int start, int length) {
-        int end = start + length;
-        int at = start < end && (bytes[start] == '-' || bytes[start] == '+') ? start + 1 : start;
-        int first = at;
-        long number = 0;
+    /** Equal for values that differ only in digits, unless the first is a zero. */
+    private static int shape(String cell) {
+        int shape = 0;
+        for (int i = 0; i < cell.length(); i++) {
+            char c = cell.charAt(i);
+            shape = 31 * shape + (c >= (i == 0 ? '1' : '0') && c <= '9' ? '9' : c);
+        }
+        return shape;
+    }
+
+    private void addNumber(WrittenNumber number, String text) {
+        count(Sign.NUMBER, true);
+        numbers.add(number, text);
+        BigDecimal value = number.value(".").orElseThrow();
+        withPoint.add(value);
+        withComma.add(number.isAmbiguous() ? number.value(",").orElseThrow() : value);
+        if (!number.symbol().isEmpty()) {
+            symbols.add(number.symbol());
+        }
         int digits = 0;
-        int point = -1;
-        for (; at < end; at++) {
-            byte each = bytes[at];
-            if (each >= '0' && each <= '9') {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (Character.isDigit(c)) {
                 digits++;
-                number = digits <= MOST_DIGITS ? number * 10 + each - '0' : number;
-            } else if (each == decimal && point < 0) {
-                point = digits;
-            } else if (!isOfThousandsSeparator(each) || point >= 0 || digits == 0) {
-                return digits > 0 && isExponent(bytes, at, end);
+            } else if (i > 0
+                    && i + 3 < text.length()
+                    && Character.isDigit(text.charAt(i - 1))
+                    && Character.isDigit(text.charAt(i + 1))) {
+                separators.add(Row.isSpace(c) ? ' ' : c);
             }
         }
-        if (digits == 0) {
-            return false;
+        if (digits == text.length()) {
+            lengths.set(digits);
+            count(Sign.DIGITS, true);
         }
-        boolean isCode = point < 0 && ((digits > 1 && bytes[first] == '0') || digits > MOST_DIGITS);
-        codes += isCode ? 1 : 0;
-        integers += point < 0 ? 1 : 0;
-        fractions += point < 0 ? 0 : 1;
-        if (digits <= MOST_DIGITS) {
-            double value = point < 0 ? number : number / Math.pow(10, digits - point);
-            double signed = bytes[start] == '-' ? -value : value;
-            least = Math.min(least, signed);
-            most = Math.max(most, signed);
+        count(Sign.ZEROS, digits > 1 && digits == text.length() && text.charAt(0) == '0');
+        count(Sign.PLUS, text.charAt(0) == '+' && value.scale() == 0);
+        count(Sign.TRAILING_ZERO, value.scale() > 1 && text.endsWith("0"));
+        count(Sign.UNEVEN, value.scale() == 1);
+        count(
+                Sign.BARE_EXPONENT,
+                value.scale() <= 0
+                        && digits + 1 == text.length()
+                        && BARE_EXPONENT.matcher(text).matches());
+    }
+
+    private void addTime(WrittenTime time, String text) {
+        times.add(time, text);
+        count(time.date().isEmpty() ? Sign.CLOCK : time.clockPattern().isEmpty() ? Sign.DATE : Sign.TIMESTAMP, true);
+        time.date()
+                .filter(date -> time.clockPattern().isEmpty()
+                        && date.fixed().isEmpty()
+                        && !text.contains("/")
+                        && date.parts().get(2).length() <= 2)
+                .ifPresent(date -> {
+                    count(Sign.DOTTED, true);
+                    count(Sign.UNEVEN, date.end() < "00.00.00".length());
+                });
+    }
+
+    private void addWord(String text) {
+        count(Sign.BOOLEAN, text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false"));
+        count(Sign.BOUND, CellKind.isBound(text));
+        if (Vocabulary.isMissing(text) && (missingWords.size() < MAX_MISSING_WORDS || missingWords.contains(text))) {
+            missingWords.add(text);
+            count(Sign.MISSING_WORD, true);
         }
-        return true;
     }
 
-    /** A separator such as the no-break space has several bytes. */
-    private boolean isOfThousandsSeparator(byte each) {
-        for (byte part : thousands) {
-            if (part == each) {
-                return true;
-            }
+    private void count(Sign sign, boolean holds) {
+        if (holds) {
+            counts.merge(sign, 1L, Long::sum);
         }
-        return false;
     }
 
-    private boolean isExponent(byte[] bytes, int start, int end) {
-        int at = start + 1;
-        if ((bytes[start] != 'e' && bytes[start] != 'E') || at == end) {
-            return false;
+    long count(Sign sign) {
+        return counts.getOrDefault(sign, 0L);
+    }
+
+    /** Adds the same column of a later file, whose spelling is decided. The first file with dates gives their format. */
+    void absorb(ColumnProfile later) {
+        later.counts.forEach((sign, count) -> counts.merge(sign, count, Long::sum));
+        sizes().add(later.sizes());
+        missingWords.addAll(later.missingWords);
+        words.addAll(later.words);
+        symbols.addAll(later.symbols);
+        lengths.or(later.lengths);
+        unique &= later.unique;
+        seen = Math.max(seen, later.seen);
+        if (times.examples().isEmpty()) {
+            order = later.order;
+            later.times.examples().forEach(example -> times.add(example.time(), example.text()));
         }
-        at += bytes[at] == '-' || bytes[at] == '+' ? 1 : 0;
-        int digits = at;
-        while (at < end && bytes[at] >= '0' && bytes[at] <= '9') {
-            at++;
-        }
-        boolean number = at == end && at > digits;
-        fractions += number ? 1 : 0;
-        return number;
     }
 
-    long missing() {
-        return missing;
+    NumberProfile sizes() {
+        return decimal.equals(",") ? withComma : withPoint;
     }
 
-    long values() {
-        return values;
-    }
-
-    long integers() {
-        return integers;
-    }
-
-    /** Numbers with a decimal separator or an exponent. */
-    long fractions() {
-        return fractions;
-    }
-
-    /** Integers with leading zeros or more digits than 64 bits hold: codes, not amounts. */
-    long codes() {
-        return codes;
-    }
-
-    /** Values that are a date or a timestamp. */
-    long dated() {
-        return dated;
-    }
-
-    /** Values that are a time of day without a date. */
-    long timesOfDay() {
-        return clocks;
-    }
-
-    TimePatterns clock() {
-        return clock;
-    }
-
-    /** The patterns of dates and timestamps. */
-    TimePatterns times() {
-        return times;
-    }
-
-    /** The first distinct texts that are neither numbers nor dates, with how often they occur. */
-    Map<String, Long> words() {
-        return words;
+    /** Whether every value was examined. */
+    boolean isComplete() {
+        return seen <= examined;
     }
 
     /** Whether all values are different, as far as that was checked. */
     boolean isUnique() {
-        return unique && values > 1;
-    }
-
-    double least() {
-        return least;
-    }
-
-    double most() {
-        return most;
+        return unique && count(Sign.VALUE) > 1;
     }
 }

@@ -1,150 +1,162 @@
 package io.landfall.engine.draft;
 
-import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.draft.ColumnDraft.DeclaredType;
 import io.landfall.engine.draft.ColumnDraft.Values;
+import io.landfall.engine.draft.ColumnProfile.Sign;
+import io.landfall.engine.layout.CellKind;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.ShortestDecimal;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Decides on the types of a file's columns. One column may have some wrong values without losing its type. */
+/** Decides on the type of a column. It may have a few wrong values without losing its type, but no type loses a digit. */
 final class ColumnTypes {
-    private static final String DEFAULT_TIMESTAMP = "yyyy-MM-dd'T'HH:mm:ss";
-    private static final String DEFAULT_DATE = "yyyy-MM-dd";
-    private static final String DEFAULT_TIME = "HH:mm:ss";
     private static final int FEW = 10;
+    private static final int DECIMAL_DIGITS = 18;
+    private static final int MIN_CODE_LENGTH = 5;
+    private static final int LONGEST_SHOWN = 40;
 
-    /** Whole numbers between 2001 and 2039, read as milliseconds since 1970, are nearly always times. */
+    /** Milliseconds since 1970 from 2001 to 2039. */
     private static final double LEAST_MILLIS = 1.0e12;
 
     private static final double MOST_MILLIS = 2.2e12;
-    private static final int LONGEST_SHOWN = 40;
 
-    private final boolean typed;
-    private final Questions questions;
-    private Optional<Boolean> monthFirst = Optional.empty();
-
-    ColumnTypes(FileFormat format, Questions questions) {
-        this.typed = format == FileFormat.PARQUET || format == FileFormat.AVRO || format == FileFormat.XLSX;
-        this.questions = questions;
-    }
+    private ColumnTypes() {}
 
     /** A type with a remark for people. */
-    record Decision(DeclaredType type, String remark, Values values) {
-        private Decision(DeclaredType type, String remark) {
-            this(type, remark, Values.ANY);
-        }
-    }
+    record Decision(DeclaredType type, String remark, Values values) {}
 
-    /** Words in place of numbers and dates that mean a missing value. */
-    static Set<String> nullWords(List<ColumnProfile> columns) {
-        Set<String> found = new TreeSet<>();
-        for (ColumnProfile column : columns) {
-            long numbersAndTimes = column.integers() + column.fractions() + column.dated();
-            if (2 * numbersAndTimes >= column.values()) {
-                column.words().keySet().stream()
-                        .filter(ColumnProfile.NULL_WORDS::contains)
-                        .forEach(found::add);
-            }
-        }
-        return found;
-    }
-
-    /** The type of a column in which some words mean a missing value. */
-    Decision decide(ColumnProfile column, Set<String> nullWords) {
-        long values = column.values() - missingWords(column, nullWords);
-        long enough = values < FEW ? values : values - values / FEW;
-        long numbers = column.integers() + column.fractions();
+    /** What the values are, before their spelling is decided. */
+    static CellKind kind(ColumnProfile column) {
+        long values = column.count(Sign.VALUE) - column.count(Sign.MISSING_WORD);
+        long enough = values - values / FEW;
         if (values == 0) {
-            return new Decision(DeclaredType.of("string"), "no value in this file");
+            return CellKind.EMPTY;
         }
-        if (column.integers() == values && column.dated() == values) {
-            return time(column);
+        boolean isTimeHeader = Vocabulary.occursIn(Meaning.TIME, column.header);
+        long dates = column.count(Sign.DATE) + column.count(Sign.TIMESTAMP);
+        boolean isItemNumber = column.count(Sign.DOTTED) > 0
+                && (column.count(Sign.UNEVEN) > 0
+                        || Vocabulary.occursIn(Meaning.ITEM, column.header)
+                        || Vocabulary.occursIn(Meaning.CODE, column.header));
+        if ((dates >= enough && (isTimeHeader || (column.count(Sign.NUMBER) < enough && !isItemNumber)))
+                || column.count(Sign.CLOCK) >= enough) {
+            return CellKind.TIME;
         }
-        if (numbers >= enough) {
-            if (column.fractions() == 0 && column.least() >= LEAST_MILLIS && column.most() <= MOST_MILLIS) {
-                return new Decision(
-                        new DeclaredType("timestamp", "epoch-millis", ""),
-                        "milliseconds since 1970",
-                        column.isUnique() ? Values.UNIQUE : Values.ANY);
-            }
-            return column.codes() > 0 ? new Decision(DeclaredType.of("string"), "codes, not amounts") : number(column);
-        }
-        if (column.dated() >= enough) {
-            return time(column);
-        }
-        return column.timesOfDay() >= enough ? clock(column) : text(column, nullWords);
+        return column.count(Sign.NUMBER) >= enough
+                        && column.count(Sign.BOUND) == 0
+                        && column.numbers.currencies().size() <= 1
+                        && !isCode(column, values)
+                ? CellKind.NUMBER
+                : CellKind.TEXT;
     }
 
-    static long missingWords(ColumnProfile column, Set<String> nullWords) {
-        return column.words().entrySet().stream()
-                .filter(word -> nullWords.contains(word.getKey()))
-                .mapToLong(word -> word.getValue())
-                .sum();
+    private static boolean isCode(ColumnProfile column, long values) {
+        long numbers = column.count(Sign.NUMBER);
+        long exponents = column.count(Sign.BARE_EXPONENT);
+        boolean isCalledSo = Vocabulary.occursIn(Meaning.CODE, column.header) && !isMoney(column);
+        boolean areDigits = column.count(Sign.DIGITS) + column.count(Sign.PLUS) + exponents == numbers;
+        boolean isNumbering = Vocabulary.occursIn(Meaning.ITEM, column.header) && !isMoney(column);
+        if (!areDigits) {
+            return column.count(Sign.WRAPPED) > 0
+                    || (isNumbering && column.count(Sign.TRAILING_ZERO) > 0 && column.count(Sign.UNEVEN) > 0);
+        }
+        boolean isFixed = column.lengths.nextSetBit(0) >= (column.lengths.cardinality() == 1 ? 3 : MIN_CODE_LENGTH);
+        return column.count(Sign.ZEROS) + column.count(Sign.WRAPPED) > 0
+                || (column.count(Sign.PLUS) > 0 && (isCalledSo || column.sizes().integerDigits >= MIN_CODE_LENGTH))
+                || (column.sizes().integerDigits > NumberProfile.DOUBLE_DIGITS && !isMoney(column))
+                || (isCalledSo && isFixed)
+                || (exponents > 0 && (isCalledSo || numbers < values || exponents == numbers))
+                || (numbers < values && (isCalledSo || isNumbering || isKey(column)));
     }
 
-    private static Decision number(ColumnProfile column) {
-        String range = ShortestDecimal.of(column.least()).replaceAll("\\.0$", "") + " to "
-                + ShortestDecimal.of(column.most()).replaceAll("\\.0$", "");
-        boolean known = column.least() <= column.most();
+    static boolean isKey(ColumnProfile column) {
+        return Vocabulary.occursIn(Meaning.KEY, column.header);
+    }
+
+    private static boolean isMoney(ColumnProfile column) {
+        String words = Vocabulary.wordsOf(column.header + " " + column.unit);
+        return !column.numbers.currencies().isEmpty()
+                || Vocabulary.occursIn(Meaning.MONEY, column.header)
+                || Stream.of(words.split(" ", -1))
+                        .anyMatch(word -> (word.length() > 2 || word.matches("\\p{Sc}"))
+                                && !Vocabulary.currency(word).isEmpty());
+    }
+
+    /**
+     * The type of a column whose spelling is decided.
+     *
+     * @param typed whether the file format has numbers and times of its own
+     */
+    static Decision decide(ColumnProfile column, boolean typed) {
+        return switch (kind(column)) {
+            case EMPTY -> new Decision(DeclaredType.of("string"), "no value in this file", Values.ANY);
+            case NUMBER -> number(column, typed);
+            case TIME ->
+                new Decision(
+                        TimeFormats.of(column, typed), column.isUnique() ? "all different" : "", uniqueness(column));
+            case TEXT -> text(column);
+        };
+    }
+
+    private static Values uniqueness(ColumnProfile column) {
+        return column.isUnique() ? Values.UNIQUE : Values.ANY;
+    }
+
+    private static Decision number(ColumnProfile column, boolean typed) {
+        NumberProfile sizes = column.sizes();
+        if (!sizes.hasFractions
+                && sizes.least >= LEAST_MILLIS
+                && sizes.most <= MOST_MILLIS
+                && Vocabulary.occursIn(Meaning.TIME, column.header)) {
+            return new Decision(
+                    new DeclaredType("timestamp", "epoch-millis", "", ""),
+                    "milliseconds since 1970",
+                    uniqueness(column));
+        }
+        boolean fitsDecimal = sizes.integerDigits + sizes.scale <= DECIMAL_DIGITS;
+        boolean isPercent = column.symbols.contains("%");
+        // Amounts that were computed in binary, as those of typed formats may be, fit no fixed scale.
+        boolean isAmount = isMoney(column) && !isKey(column) && !typed && sizes.scale <= 6;
+        boolean isExact = isAmount || !sizes.fitsDouble || sizes.integerDigits > NumberProfile.DOUBLE_DIGITS - 3;
+        DeclaredType type = DeclaredType.of(sizes.hasFractions || isPercent || !fitsDecimal ? "number" : "integer");
+        if (isExact && fitsDecimal && (sizes.hasFractions || isAmount)) {
+            type = new DeclaredType(
+                    "number",
+                    "",
+                    "",
+                    "decimal(18," + Math.max(sizes.scale, Math.min(2, DECIMAL_DIGITS - sizes.integerDigits)) + ")");
+        } else if (!sizes.fitsDouble || Double.isInfinite(sizes.most - sizes.least)) {
+            return new Decision(DeclaredType.of("string"), "numbers with more digits than any type keeps", Values.ANY);
+        }
+        String range = column.isComplete() ? shown(sizes.least) + " to " + shown(sizes.most) : "";
         return new Decision(
-                DeclaredType.of(column.fractions() == 0 ? "integer" : "number"),
-                (known ? range : "") + (column.isUnique() && column.fractions() == 0 ? ", all different" : ""));
+                type, range, isPercent ? Values.PERCENTS : sizes.hasFractions ? Values.ANY : uniqueness(column));
     }
 
-    private Decision time(ColumnProfile column) {
-        String pattern = (typed ? column.times().ofTypedValues() : Optional.<String>empty())
-                .or(() -> column.times().best(monthFirst(column)))
-                .orElse(DEFAULT_DATE);
-        boolean day = !pattern.contains(":");
-        boolean usual = pattern.equals(day ? DEFAULT_DATE : DEFAULT_TIMESTAMP);
-        DeclaredType type = new DeclaredType(
-                day ? "date" : "timestamp",
-                usual ? "" : pattern,
-                pattern.contains("MMM") && column.times().isRussian() ? "ru" : "");
-        return new Decision(
-                type, column.isUnique() ? "all different" : "", column.isUnique() ? Values.UNIQUE : Values.ANY);
+    private static String shown(double number) {
+        return ShortestDecimal.of(number).replaceAll("\\.0$", "");
     }
 
-    private Decision clock(ColumnProfile column) {
-        String pattern = (typed ? column.clock().ofTypedValues() : Optional.<String>empty())
-                .or(() -> column.clock().best(false))
-                .orElse(DEFAULT_TIME);
-        return new Decision(new DeclaredType("time", pattern.equals(DEFAULT_TIME) ? "" : pattern, ""), "");
-    }
-
-    private boolean monthFirst(ColumnProfile column) {
-        String example = column.times().ambiguous();
-        if (example.isEmpty()) {
-            return monthFirst.orElse(false);
+    private static Decision text(ColumnProfile column) {
+        long values = column.count(Sign.VALUE);
+        if (column.count(Sign.BOOLEAN) + column.count(Sign.MISSING_WORD) == values) {
+            return new Decision(DeclaredType.of("boolean"), "", Values.ANY);
         }
-        if (monthFirst.isEmpty()) {
-            int answer = questions.choose(
-                    Message.of("draft.date-order").with("example", example),
-                    List.of(Message.of("draft.date-order.day"), Message.of("draft.date-order.month")),
-                    example.contains("/") ? 1 : 0);
-            monthFirst = Optional.of(answer == 1);
+        if (2 * column.count(Sign.NUMBER) > values) {
+            return new Decision(
+                    DeclaredType.of("string"),
+                    isCode(column, values) ? "codes, not amounts" : "not only plain numbers",
+                    uniqueness(column));
         }
-        return monthFirst.get();
-    }
-
-    private static Decision text(ColumnProfile column, Set<String> nullWords) {
-        Set<String> words = new TreeSet<>(column.words().keySet());
-        words.removeAll(nullWords);
-        if (words.equals(Set.of("true", "false")) && column.integers() + column.fractions() + column.dated() == 0) {
-            return new Decision(DeclaredType.of("boolean"), "");
-        }
-        long repeated =
-                column.words().values().stream().mapToLong(Long::longValue).sum();
-        boolean choices = words.size() <= ColumnProfile.MOST_CHOICES && repeated >= 2L * FEW;
-        List<String> shown = words.stream()
-                .map(word -> UntrustedText.line(word, LONGEST_SHOWN))
-                .toList();
-        String remark = choices ? String.join(", ", shown) : column.isUnique() ? "all different" : "";
-        return new Decision(DeclaredType.of("string"), remark, choices ? Values.CHOICES : Values.ANY);
+        boolean choices = column.words.size() <= ColumnProfile.MOST_CHOICES && values >= 2L * FEW;
+        String remark = choices
+                ? column.words.stream()
+                        .map(word -> UntrustedText.line(word, LONGEST_SHOWN))
+                        .collect(Collectors.joining(", "))
+                : column.isUnique() ? "all different" : "";
+        return new Decision(DeclaredType.of("string"), remark, choices ? Values.CHOICES : uniqueness(column));
     }
 }

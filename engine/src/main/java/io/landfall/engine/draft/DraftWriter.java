@@ -5,12 +5,12 @@ import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.draft.ColumnDraft.Values;
+import io.landfall.engine.layout.HeaderKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -23,23 +23,27 @@ final class DraftWriter {
     private static final int LONGEST_REMARK = 100;
     private static final Pattern PLAIN = Pattern.compile("\\p{L}[\\p{L}\\p{N} _./%²³°·-]*");
     private static final Pattern RESERVED = Pattern.compile("(?i)true|false|null|yes|no|on|off|y|n");
-    private static final Map<FileFormat, String> EXTENSIONS = Map.of(
-            FileFormat.CSV, "csv",
-            FileFormat.JSON_LINES, "jsonl",
-            FileFormat.JSON_ARRAY, "json",
-            FileFormat.PARQUET, "parquet",
-            FileFormat.AVRO, "avro",
-            FileFormat.XLSX, "xlsx");
 
     private final FileKind kind;
     private final CsvDialect dialect;
-    private final List<String> nullWords;
+    private final List<FileKind> kinds;
+    private final FoundTable table;
+    private final Set<String> open;
+    private final List<DraftCompanion> companions;
     private final StringBuilder yaml = new StringBuilder();
 
-    DraftWriter(FileKind kind, CsvDialect dialect, List<String> nullWords) {
-        this.kind = kind;
+    DraftWriter(
+            List<FileKind> kinds,
+            FoundTable table,
+            CsvDialect dialect,
+            Set<String> open,
+            List<DraftCompanion> companions) {
+        this.kind = kinds.get(0);
+        this.kinds = kinds;
+        this.table = table;
         this.dialect = dialect;
-        this.nullWords = List.copyOf(nullWords);
+        this.open = open;
+        this.companions = companions;
     }
 
     /**
@@ -56,8 +60,8 @@ final class DraftWriter {
         line("# docs/contracts.md explains every key.");
         line("apiVersion: v3.1.0");
         line("kind: DataContract");
-        line("id: " + dataset);
-        line("name: " + text(title.isEmpty() ? dataset : capital(title)));
+        line("id: " + text(dataset));
+        line("name: " + text(title.isEmpty() ? dataset : HeaderKey.tidy(capital(title))));
         line("version: 1.0.0");
         line("status: active");
         line("");
@@ -103,11 +107,11 @@ final class DraftWriter {
                                 column.type().logicalType().equals("timestamp") && column.values() == Values.UNIQUE)
                         .isPresent();
         List<String> named = new ArrayList<>();
-        time.ifPresent(column -> named.add("time: " + column.name()));
+        time.ifPresent(column -> named.add("time: " + text(column.name())));
         if (isRecording) {
             phase.ifPresent(column -> named.add("phase: " + column.name()));
         } else {
-            category.ifPresent(column -> named.add("category: " + column.name()));
+            category.ifPresent(column -> named.add("category: " + text(column.name())));
         }
         return List.of(
                 "  - property: landfall.report",
@@ -120,12 +124,21 @@ final class DraftWriter {
     }
 
     private void column(ColumnDraft column) {
-        line("      - name: " + column.name());
+        line("      - name: " + text(column.name()));
         if (!column.header().isEmpty() && !column.header().equals(column.name())) {
             line("        physicalName: " + text(column.header()));
         }
-        String remark = column.remark().isEmpty() ? "" : "  # " + UntrustedText.line(column.remark(), LONGEST_REMARK);
+        String remark = column.remark().isEmpty()
+                ? ""
+                : "  # " + HeaderKey.tidy(UntrustedText.line(column.remark(), LONGEST_REMARK));
         line("        logicalType: " + column.type().logicalType() + remark);
+        if (!column.type().physicalType().isEmpty()) {
+            line("        physicalType: " + column.type().physicalType());
+        }
+        if (column.values() == Values.KEY) {
+            line("        # A likely key. With the next line, rows that repeat it are rejected.");
+            line("        # primaryKey: true");
+        }
         if (column.required()) {
             line("        required: true");
         }
@@ -135,6 +148,12 @@ final class DraftWriter {
         List<String> properties = new ArrayList<>();
         if (column.position() > 0) {
             properties.add("{property: landfall.position, value: " + column.position() + "}");
+        }
+        if (!column.nullWords().isEmpty()) {
+            properties.add("{property: landfall.nullWords, value: " + list(column.nullWords()) + "}");
+        }
+        if (column.values() == Values.PERCENTS) {
+            properties.add("{property: landfall.percent, value: points}");
         }
         if (!column.unit().isEmpty()) {
             properties.add("{property: landfall.unit, value: " + text(column.unit()) + "}");
@@ -150,21 +169,28 @@ final class DraftWriter {
 
     private List<String> properties() {
         List<String> properties = new ArrayList<>();
-        if (kind.nested() || !kind.extension().equals(EXTENSIONS.get(kind.format()))) {
-            String anywhere = kind.nested() ? "**." : "*.";
-            String pattern = kind.extension().isEmpty() ? "**" : anywhere + kind.extension();
-            properties.add("  - property: landfall.filePattern");
-            properties.add("    value: [" + quoted(pattern)
-                    + (kind.packing().isEmpty() ? "" : ", " + quoted(pattern + kind.packing())) + "]");
+        properties.add("  - property: landfall.reading");
+        properties.add("    value: ask");
+        if (!open.isEmpty()) {
+            properties.add(
+                    "  - property: landfall.open  # only assumed here; a file that does not show these itself waits for an answer");
+            properties.add("    value: " + open);
         }
-        if (kind.format() != FileFormat.CSV) {
+        if (kinds.stream()
+                .anyMatch(each ->
+                        each.nested() || !each.extension().equals(table.format().ending()))) {
+            properties.add("  - property: landfall.filePattern");
+            properties.add("    value: " + list(patterns()));
+        }
+        properties.addAll(companions());
+        if (table.format() != FileFormat.CSV) {
             properties.add("  - property: landfall.format");
             properties.add("    value: "
-                    + kind.format().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+                    + table.format().name().toLowerCase(Locale.ROOT).replace('_', '-'));
         }
-        if (!kind.rows().isEmpty()) {
+        if (!table.place().isEmpty()) {
             properties.add("  - property: landfall.rows");
-            properties.add("    value: " + quoted(kind.rows() + "[*]"));
+            properties.add("    value: " + quoted(table.place() + "[*]"));
         }
         List<String> csv = dialect();
         if (!csv.isEmpty()) {
@@ -173,6 +199,35 @@ final class DraftWriter {
             csv.forEach(option -> properties.add("      " + option));
         }
         return properties;
+    }
+
+    private List<String> patterns() {
+        return kinds.stream()
+                .flatMap(each -> each.patterns().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** A pattern that takes every file would take the companions too. */
+    private List<String> companions() {
+        if (companions.isEmpty() || patterns().contains("**")) {
+            return List.of();
+        }
+        List<String> lines =
+                new ArrayList<>(List.of("  - property: landfall.companions", "    value:", "      files:"));
+        for (DraftCompanion companion : companions) {
+            lines.add("        - name: " + companion.name());
+            lines.add("          suffix: " + companion.suffix());
+            if (!companion.keys().isEmpty()) {
+                lines.add("          parameters:");
+                companion.keys().forEach(key -> lines.add("            - {key: " + text(key) + "}"));
+            }
+        }
+        return lines;
+    }
+
+    private static String list(List<String> texts) {
+        return texts.stream().map(DraftWriter::quoted).toList().toString();
     }
 
     /** The options that differ from the defaults. */
@@ -185,7 +240,13 @@ final class DraftWriter {
         if (dialect.delimiter() != usual.delimiter()) {
             options.add("delimiter: " + quoted(dialect.delimiter()));
         }
-        if (dialect.delimiter() == dialect.decimalSeparator() || dialect.delimiter() == dialect.thousandsSeparator()) {
+        if (dialect.escape() != CsvDialect.NONE) {
+            options.add("escape: " + quoted(dialect.escape()));
+        }
+        if (table.format() == FileFormat.CSV
+                && (dialect.quote() != usual.quote()
+                        || dialect.delimiter() == dialect.decimalSeparator()
+                        || dialect.delimiter() == dialect.thousandsSeparator())) {
             options.add("quote: " + quoted(dialect.quote())); // must be declared then
         }
         if (!dialect.header().present()) {
@@ -203,12 +264,8 @@ final class DraftWriter {
         if (dialect.thousandsSeparator() != CsvDialect.NONE) {
             options.add("thousandsSeparator: " + quoted(dialect.thousandsSeparator()));
         }
-        dialect.trailer()
-                .ifPresent(trailer -> options.add("trailer: {prefix: " + quoted(trailer.prefix())
-                        + "}  # the last line has totals; a file without it is not whole"));
-        if (!nullWords.isEmpty()) {
-            options.add(
-                    "nullWords: " + nullWords.stream().map(DraftWriter::quoted).toList());
+        if (!dialect.numberSymbols().isEmpty()) {
+            options.add("numberSymbols: " + list(dialect.numberSymbols()));
         }
         return options;
     }

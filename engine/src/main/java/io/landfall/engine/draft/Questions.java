@@ -14,6 +14,11 @@ public interface Questions {
      */
     int choose(Message question, List<Message> answers, int preselected);
 
+    /** Whether a person gave the last answer. If not, the question stays open in the contract. */
+    default boolean isAnswered() {
+        return true;
+    }
+
     /** The name that somebody wants for a column, in the place of the one that its header gives. */
     default String name(String column) {
         return column;

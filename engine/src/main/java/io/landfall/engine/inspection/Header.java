@@ -3,10 +3,9 @@ package io.landfall.engine.inspection;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.dataset.FileRules.UnexpectedColumns;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.message.Phrases;
-import io.landfall.contract.text.UntrustedText;
+import io.landfall.engine.layout.ColumnPresence;
+import io.landfall.format.csv.TextGrid;
 import io.landfall.format.source.UnreadableFileException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -18,11 +17,7 @@ import java.util.List;
 
 /** Reads the header record and holds it against the contract. */
 public final class Header {
-    /** More is no table but a mistaken delimiter, or an attack on memory. */
-    static final int MAX_FIELDS = 20_000;
-
-    private static final int NAMES_TOLD = 20;
-    private static final int LONGEST_TOLD = 64;
+    static final int MAX_FIELDS = TextGrid.MAX_FIELDS;
 
     private Header() {}
 
@@ -139,63 +134,10 @@ public final class Header {
         List<Message> unexpected = new ArrayList<>();
         for (int i = 0; i < columnOfField.length; i++) {
             if (columnOfField[i] < 0) {
-                unexpected.add(
-                        header.get(i).isEmpty()
-                                ? Message.of("text.unnamed-column").with("position", i + 1)
-                                : Message.text(quoted(header.get(i))));
+                unexpected.add(ColumnPresence.called(header.get(i), i));
             }
         }
-        return check(missing, unexpected, header, contract);
-    }
-
-    /** Judges missing columns and those that no rule names. */
-    static List<Message> check(
-            List<Column> missing, List<Message> unexpected, List<String> header, DatasetContract contract)
-            throws UnreadableFileException {
-        List<Message> mandatory = named(missing, Column.Presence.MANDATORY);
-        if (!mandatory.isEmpty()) {
-            throw new UnreadableFileException(
-                    "missing-columns",
-                    Message.of("file.missing-columns")
-                            .with("count", mandatory.size())
-                            .with("columns", listed(mandatory))
-                            .with(
-                                    "found",
-                                    header.isEmpty()
-                                            ? Message.of("file.no-known-columns")
-                                            : listed(header.stream()
-                                                    .map(Header::quoted)
-                                                    .toList())));
-        }
-        UnexpectedColumns policy = contract.fileRules().unexpected();
-        if (policy == UnexpectedColumns.REJECT && !unexpected.isEmpty()) {
-            throw new UnreadableFileException(
-                    "unexpected-columns",
-                    Message.of("file.unexpected-columns")
-                            .with("count", unexpected.size())
-                            .with("columns", listed(unexpected)));
-        }
-        List<Message> notes = new ArrayList<>();
-        List<Message> desirable = named(missing, Column.Presence.DESIRABLE);
-        if (!desirable.isEmpty()) {
-            notes.add(Message.of("note.missing-columns").with("columns", listed(desirable)));
-        }
-        if (policy == UnexpectedColumns.WARN && !unexpected.isEmpty()) {
-            notes.add(Message.of("note.unknown-columns").with("columns", listed(unexpected)));
-        }
-        return notes;
-    }
-
-    private static List<Message> named(List<Column> columns, Column.Presence presence) {
-        return columns.stream()
-                .filter(column ->
-                        column.presence() == presence && column.fromName().isEmpty())
-                .map(column -> column.position() > 0
-                        ? Message.of("text.column-at")
-                                .with("column", column.source())
-                                .with("position", column.position())
-                        : Message.text("'" + column.source() + "'"))
-                .toList();
+        return ColumnPresence.check(missing, unexpected, header, contract);
     }
 
     private static void refuseAmbiguous(List<String> header, DatasetContract contract) throws UnreadableFileException {
@@ -211,13 +153,5 @@ public final class Header {
                                 .with("times", times));
             }
         }
-    }
-
-    private static String quoted(String name) {
-        return "'" + UntrustedText.line(name, LONGEST_TOLD) + "'";
-    }
-
-    private static Message listed(List<?> names) {
-        return Phrases.first(names, NAMES_TOLD);
     }
 }

@@ -8,6 +8,7 @@ import io.landfall.format.csv.RecordRange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What landing found out by reading a file from beginning to end: the proof that it can be read, and the plan to do it.
@@ -39,6 +40,19 @@ public record Inspection(
         notes = List.copyOf(notes);
         companions = List.copyOf(companions);
         parameters = Map.copyOf(parameters);
+    }
+
+    /** The same with one more note. */
+    Inspection withNote(Message note) {
+        return new Inspection(
+                charset,
+                header,
+                entries,
+                ranges,
+                Stream.concat(notes.stream(), Stream.of(note)).toList(),
+                companions,
+                layout,
+                parameters);
     }
 
     /** A companion inside a zip. */

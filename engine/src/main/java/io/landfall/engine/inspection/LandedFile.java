@@ -152,7 +152,24 @@ public record LandedFile(
 
     /** The same without what was read from the file and its companions, but for its header. */
     LandedFile erased() {
-        return with(header, List.of(), KeptCompanion.seen(companions), Map.of(), Optional.empty());
+        Optional<Failure> why =
+                failure.map(known -> new Failure(known.stage(), known.reason(), Message.of("file.erased")));
+        return new LandedFile(
+                file,
+                bytes,
+                modified,
+                arrivedAt,
+                sha256,
+                raw,
+                why,
+                duplicateOf,
+                charset,
+                header,
+                entries,
+                ranges,
+                List.of(),
+                KeptCompanion.seen(companions),
+                Map.of());
     }
 
     private LandedFile with(

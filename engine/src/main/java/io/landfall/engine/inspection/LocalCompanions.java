@@ -3,7 +3,6 @@ package io.landfall.engine.inspection;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.CompanionNames;
-import io.landfall.format.source.Original;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +28,7 @@ public record LocalCompanions(Map<String, String> parameters, List<String> missi
      *
      * @throws io.landfall.format.source.UnreadableFileException if the file or a companion breaks the contract
      */
-    public static LocalCompanions of(DatasetContract contract, Path file, Original content) throws IOException {
+    public static LocalCompanions of(DatasetContract contract, Path file, Inspection inspection) throws IOException {
         List<Companion> declared = contract.arrival().companions();
         if (declared.isEmpty()) {
             return new LocalCompanions(Map.of(), List.of());
@@ -42,7 +41,7 @@ public record LocalCompanions(Map<String, String> parameters, List<String> missi
                 found.add(companion.name(), stem + companion.suffix(), () -> Files.newInputStream(beside));
             }
         }
-        Inspection inspection = new InspectContent(contract, Long.MAX_VALUE).inspect(content);
+
         for (Inspection.EntryCompanion inside : inspection.companions()) {
             found.add(inside.companion().name(), inside.entryName(), () -> new ByteArrayInputStream(inside.content()));
         }

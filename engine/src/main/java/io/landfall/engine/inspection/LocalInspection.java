@@ -2,6 +2,7 @@ package io.landfall.engine.inspection;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.reading.TableLayout;
 import io.landfall.format.source.Original;
 import java.io.IOException;
 import java.time.Instant;
@@ -24,22 +25,57 @@ public final class LocalInspection {
     public static LandedFile inspect(
             DatasetContract contract, String name, Original original, Instant arrivedAt, Map<String, String> parameters)
             throws IOException {
-        Inspection inspection = new InspectContent(contract, Long.MAX_VALUE).inspect(original);
+        return landed(
+                contract,
+                name,
+                original,
+                arrivedAt,
+                parameters,
+                new InspectContent(contract, Long.MAX_VALUE).inspect(original));
+    }
+
+    /** The same by a pinned layout; without one, as the contract declares. */
+    public static LandedFile again(
+            DatasetContract contract,
+            String name,
+            Original original,
+            Instant arrivedAt,
+            Map<String, String> parameters,
+            Optional<TableLayout> layout)
+            throws IOException {
+        return landed(
+                contract,
+                name,
+                original,
+                arrivedAt,
+                parameters,
+                new InspectContent(contract, Long.MAX_VALUE).again(original, layout));
+    }
+
+    /** The same of a file that is inspected already. */
+    public static LandedFile landed(
+            DatasetContract contract,
+            String name,
+            Original original,
+            Instant arrivedAt,
+            Map<String, String> parameters,
+            Inspection inspection) {
         return new LandedFile(
-                new FileRef(contract.dataset(), FileRef.idOf(contract.dataset(), name), 1, name),
-                original.length(),
-                arrivedAt,
-                arrivedAt,
-                "",
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                inspection.charset(),
-                inspection.header(),
-                inspection.entries(),
-                inspection.ranges(),
-                inspection.notes(),
-                List.of(),
-                parameters);
+                        new FileRef(contract.dataset(), FileRef.idOf(contract.dataset(), name), 1, name),
+                        original.length(),
+                        arrivedAt,
+                        arrivedAt,
+                        "",
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        inspection.charset(),
+                        inspection.header(),
+                        inspection.entries(),
+                        inspection.ranges(),
+                        inspection.notes(),
+                        List.of(),
+                        parameters)
+                .withLayoutOf(inspection);
     }
 }

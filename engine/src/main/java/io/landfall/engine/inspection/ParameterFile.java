@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 
 /** Reads a YAML companion and holds it to the contract's conditions. */
-final class ParameterFile {
+public final class ParameterFile {
     /** A longer one is no list of parameters. */
-    static final int MAX_BYTES = 1 << 20;
+    public static final int MAX_BYTES = 1 << 20;
 
     /** Manifest and ledger keep every value under its whole key: what is longer would make them unreadable. */
     private static final int MAX_KEY = 1_000;
@@ -61,7 +61,7 @@ final class ParameterFile {
      * @return texts by {@code <companion>.<key>}, of all scalars in it
      * @throws UnreadableFileException with everything that is wrong, reason {@code companion}
      */
-    static Map<String, String> read(Companion companion, String fileName, byte[] content, String charsetOfFile)
+    public static Map<String, String> read(Companion companion, String fileName, byte[] content, String charsetOfFile)
             throws UnreadableFileException {
         Map<String, String> values = new TreeMap<>();
         collect(fileName, companion.name(), tree(fileName, content, charsetOfFile), values);

@@ -3,29 +3,38 @@ package io.landfall.engine.inspection;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.format.container.Container;
 import io.landfall.format.csv.RecordScanner;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.text.TextCharset;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the ranges of a plain delimited text while it is copied. Whatever isn't one (a container, another format, a
- * charset that must be found out or that keeps ASCII elsewhere) is left to a second look, at the copy.
+ * Finds the ranges of a plain delimited text while it is copied, if the text is large or its contract strict. Everything
+ * else is left to a second look, at the copy.
  */
 public final class ScanInPassing implements Witness {
+    /** Longer texts get their layout from head and tail. */
+    static final long LARGE_BYTES = 64L << 20;
+
     private final DatasetContract contract;
     private final RecordScanner scanner;
+    private final Optional<SampledText> large;
     private boolean plain;
     private boolean begun;
     private Optional<UnreadableFileException> problem = Optional.empty();
 
     public ScanInPassing(DatasetContract contract, long rangeBytes, long length, Map<String, String> answers) {
         this.contract = contract;
-        this.plain = contract.format() == FileFormat.CSV && isOfBytes(contract.csv());
+        boolean isStrict = contract.reading().mode() == Mode.STRICT;
+        boolean isText = contract.format() == FileFormat.CSV;
+        this.large = isText && !isStrict && length > LARGE_BYTES
+                ? Optional.of(new SampledText(contract, rangeBytes, length, answers))
+                : Optional.empty();
+        this.plain = isText && isStrict && isOfBytes(contract.csv());
         this.scanner = new RecordScanner(plain ? contract.csv() : CsvDialect.DEFAULT, rangeBytes);
     }
 
@@ -42,6 +51,7 @@ public final class ScanInPassing implements Witness {
 
     @Override
     public void see(byte[] block, int length) {
+        large.ifPresent(text -> text.see(block, length));
         if (!begun) {
             begun = true;
             plain &= Container.kindOf(block, length) == Container.Kind.PLAIN
@@ -59,13 +69,13 @@ public final class ScanInPassing implements Witness {
     }
 
     /**
-     * What was found, unless a second look is needed.
-     *
-     * @throws UnreadableFileException if the text can't be read
+     * * What was found, unless a second look is needed.
+     * *
+     * * @throws UnreadableFileException if the text can't be read
      */
     public Optional<Inspection> finish() throws UnreadableFileException {
         if (!plain) {
-            return Optional.empty();
+            return large.flatMap(text -> text.finish(new Container.Entry(0, ""), true));
         }
         if (problem.isPresent()) {
             throw problem.get();
@@ -73,6 +83,6 @@ public final class ScanInPassing implements Witness {
         return Optional.of(new TextInspection(
                         contract, contract.csv().charset(), contract.csv().charset())
                 .entry(0, "", true, scanner.finish())
-                .finish(List.of(), List.of()));
+                .finish());
     }
 }

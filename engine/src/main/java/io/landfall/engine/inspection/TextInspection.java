@@ -4,7 +4,6 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.CsvDialect.Trailer;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.inspection.Inspection.EntryCompanion;
 import io.landfall.engine.inspection.LandedFile.Entry;
 import io.landfall.format.csv.RecordRange;
 import io.landfall.format.csv.RecordScanner;
@@ -75,7 +74,7 @@ final class TextInspection {
         return String.join(", ", names.subList(0, Math.min(5, names.size()))) + (names.size() > 5 ? " …" : "");
     }
 
-    private static void checkTrailer(Trailer trailer, List<String> fields, long rows) throws UnreadableFileException {
+    static void checkTrailer(Trailer trailer, List<String> fields, long rows) throws UnreadableFileException {
         if (trailer.rowsField() == 0) {
             return;
         }
@@ -95,10 +94,10 @@ final class TextInspection {
     }
 
     /** Everything together. */
-    Inspection finish(List<EntryCompanion> companions, List<Message> notes) throws UnreadableFileException {
+    Inspection finish() throws UnreadableFileException {
         List<String> names = header.orElse(List.of());
-        List<Message> all = new ArrayList<>(Header.check(names, contract));
-        all.addAll(notes);
-        return new Inspection(charset, names, entries, ranges, all, companions, Optional.empty(), Map.of());
+
+        return new Inspection(
+                charset, names, entries, ranges, Header.check(names, contract), List.of(), Optional.empty(), Map.of());
     }
 }

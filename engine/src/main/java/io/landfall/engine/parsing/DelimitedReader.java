@@ -6,6 +6,7 @@ import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.text.EightBytes;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Optional;
 
 /** Reads the delimited records of one range block by block, and gives a batch of whole records a block. */
 final class DelimitedReader implements BatchReader {
@@ -17,6 +18,7 @@ final class DelimitedReader implements BatchReader {
     private final RangeContext context;
     private final BatchPool pool;
     private final CsvParser parser;
+    private final Optional<IrregularRows> irregular;
     private final InputStream in;
     private final int columns;
     private final int blockBytes;
@@ -52,6 +54,7 @@ final class DelimitedReader implements BatchReader {
         this.nextRow = context.range().firstRow();
         this.unread = context.range().end() - context.range().start();
         this.in = in;
+        this.irregular = IrregularRows.of(context);
     }
 
     @Override
@@ -63,6 +66,8 @@ final class DelimitedReader implements BatchReader {
                 batch.markAscii();
             }
             offset = parser.parse(batch, offset, end, unread == 0);
+            boolean wasFull = batch.isFull();
+            irregular.ifPresent(rows -> rows.adjust(batch));
             if (unread == 0 && offset == end) {
                 batch.markLast();
                 return batch;
@@ -70,6 +75,10 @@ final class DelimitedReader implements BatchReader {
             if (batch.rows() > 0) {
                 nextRow += batch.rows();
                 return batch;
+            }
+            if (wasFull) {
+                pool.giveBack(batch); // all of its records were left out
+                continue;
             }
             if (unread == 0) {
                 throw new UnreadableFileException(

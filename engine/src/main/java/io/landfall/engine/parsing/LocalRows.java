@@ -45,8 +45,30 @@ public final class LocalRows {
             Predicate<RecordRange> wanted,
             Consumer<SliceBatch> consumer)
             throws IOException {
+        read(file, contract, original, corrections, wanted, new BatchPool(), batch -> {
+            consumer.accept(batch);
+            return true;
+        });
+    }
+
+    /** Passes batches on for as long as more are wanted. */
+    public static void readWhile(
+            LandedFile file, DatasetContract contract, Original original, BatchPool pool, Predicate<SliceBatch> taker)
+            throws IOException {
+        read(file, contract, original, Corrections.NONE, range -> true, pool, taker);
+    }
+
+    private static void read(
+            LandedFile file,
+            DatasetContract contract,
+            Original original,
+            Corrections corrections,
+            Predicate<RecordRange> wanted,
+            BatchPool pool,
+            Predicate<SliceBatch> taker)
+            throws IOException {
         UnitSplit split = new UnitSplit(UnitRef.of(file.file()), LocalDate.EPOCH, 0, 1, false);
-        BatchPool pool = new BatchPool();
+
         try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
             for (RecordRange range : file.ranges()) {
                 if (!wanted.test(range)) {
@@ -63,7 +85,9 @@ public final class LocalRows {
                     boolean more = true;
                     while (more) {
                         SliceBatch batch = reader.next();
-                        consumer.accept(batch);
+                        if (!taker.test(batch)) {
+                            return;
+                        }
                         more = !batch.isLast();
                         pool.giveBack(batch);
                     }

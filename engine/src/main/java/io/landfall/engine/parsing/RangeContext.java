@@ -9,9 +9,12 @@ import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
+import io.landfall.contract.reading.Table;
+import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.inspection.Header;
 import io.landfall.engine.inspection.LandedFile;
 import io.landfall.format.csv.RecordRange;
+import io.landfall.format.csv.TextSource;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -80,9 +83,11 @@ public record RangeContext(
     /** A range of a file whose header says where its columns are. */
     public static RangeContext of(
             UnitSplit split, LandedFile file, RecordRange range, DatasetContract contract, boolean lastOfSplit) {
-        int[] columnOfField = contract.format() == FileFormat.CSV
-                ? Header.columnOfField(file.header(), contract)
-                : IntStream.range(0, file.header().size()).toArray();
+        int[] columnOfField = file.layout().isPresent()
+                ? file.layout().get().tables().get(range.entry()).fields().columnOfField()
+                : contract.format() == FileFormat.CSV
+                        ? Header.columnOfField(file.header(), contract)
+                        : IntStream.range(0, file.header().size()).toArray();
         return new RangeContext(split, file, range, contract, columnOfField, lastOfSplit, false, Optional.empty());
     }
 
@@ -112,7 +117,24 @@ public record RangeContext(
 
     /** How the values of the file are written, in the charset in which they reach validation. */
     public CsvDialect dialect() {
-        return contract.csv().in(file.textCharset());
+        return isDelimited() && file.layout().isPresent()
+                ? TextSource.dialect(
+                        contract.csv(), charset(), table().orElseThrow().syntax())
+                : contract.csv().in(file.textCharset());
+    }
+
+    /** The layout of the range's table; empty if it is read as its contract declares. */
+    public Optional<Table> table() {
+        return file.layout().map(layout -> layout.tables().get(range.entry()));
+    }
+
+    /** The charset of the untouched bytes. */
+    String charset() {
+        return file.layout().flatMap(layout -> table().map(layout::charsetOf)).orElse(file.charset());
+    }
+
+    FileFormat format() {
+        return file.layout().map(TableLayout::format).orElse(contract.format());
     }
 
     /** The contract's columns as they are in this file. */
@@ -129,6 +151,6 @@ public record RangeContext(
 
     /** Whether the records are delimited text. */
     boolean isDelimited() {
-        return contract.format() == FileFormat.CSV;
+        return format() == FileFormat.CSV;
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /**
  * Rows as slices of the bytes that they were read from: for each column of the contract the place of every row's field.
@@ -156,6 +157,40 @@ public final class SliceBatch implements FieldSink {
             end += text.length;
         }
         ascii = ascii && EightBytes.areAscii(data, before, length);
+    }
+
+    /** Removes the records that start in some lines. */
+    void removeLines(LongPredicate isRemoved) {
+        int kept = 0;
+        for (int row = 0; row < rows; row++) {
+            Malformed fault = malformed.isEmpty() ? null : malformed.remove(row);
+            if (isRemoved.test(lines[row])) {
+                continue;
+            }
+            for (long[] column : slices) {
+                column[kept] = column[row];
+            }
+            recordStarts[kept] = recordStarts[row];
+            recordLengths[kept] = recordLengths[row];
+            fieldCounts[kept] = fieldCounts[row];
+            lines[kept] = lines[row];
+            if (fault != null) {
+                malformed.put(kept, fault);
+            }
+            kept++;
+        }
+        rows = kept;
+    }
+
+    /** Gives a record the expected number of fields; those that it lacks are empty. */
+    void complete(int row) {
+        int[] columnOfField = context.columnOfField();
+        for (int field = fieldCounts[row]; field < columnOfField.length; field++) {
+            if (columnOfField[field] >= 0) {
+                slices[columnOfField[field]][row] = 0;
+            }
+        }
+        fieldCounts[row] = columnOfField.length;
     }
 
     void markLast() {

@@ -3,13 +3,15 @@ package io.landfall.engine.parsing;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.reading.Table;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.HdfsStream;
 import io.landfall.engine.inspection.Corrections;
 import io.landfall.engine.inspection.LandedFile;
 import io.landfall.engine.inspection.Manifest.FileRange;
-import io.landfall.format.RecordReaders;
+import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
+import io.landfall.format.csv.TextSource;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.Original;
@@ -81,11 +83,22 @@ public final class SplitReader implements BatchReader {
     /** Opens a range of a file that is read through its container. */
     static BatchReader open(RangeContext context, Container container, BatchPool pool) throws IOException {
         int entry = context.file().entries().get(context.range().entry()).number();
+        Optional<Table> table = context.table();
         if (!context.isDelimited()) {
-            return new TableReader(context, RecordReaders.open(context.contract(), container, entry));
+            return new TableReader(
+                    context,
+                    table.isPresent()
+                            ? Formats.open(context.contract(), container, context.format(), table.get())
+                            : Formats.open(context.contract(), container, entry));
         }
-        InputStream text =
-                TextCharset.utf8(container.open(entry), context.file().charset());
+        InputStream text = table.isPresent()
+                ? new TextSource(
+                                () -> container.open(entry),
+                                context.charset(),
+                                table.get().syntax(),
+                                context.contract().csv())
+                        .open()
+                : TextCharset.utf8(container.open(entry), context.file().charset());
         text.skipNBytes(context.range().start());
         return new DelimitedReader(context, text, pool);
     }

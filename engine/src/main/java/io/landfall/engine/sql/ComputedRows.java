@@ -141,14 +141,14 @@ final class ComputedRows {
     private void eachRejected(Path rejects, Taker taker) throws IOException {
         try (BufferedReader lines = Files.newBufferedReader(rejects)) {
             NextRejects next = new NextRejects(lines);
-            RowTexts texts = new RowTexts(file.contract().csv().in(file.landed().textCharset()));
+
             LocalRows.read(
                     file.landed(),
                     file.contract(),
                     file.original(),
                     Corrections.read(hdfs, file.landed().corrections()),
                     range -> isIn(next, range),
-                    batch -> take(batch, next, texts, taker));
+                    batch -> take(batch, next, new RowTexts(batch.context().dialect()), taker));
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
         }

@@ -5,6 +5,7 @@ import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.layout.Findings;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,18 +17,38 @@ import java.util.Optional;
  * @param firstRejects its first bad rows, at most three
  * @param failure why it fails, if its contract's SQL says so
  * @param warnings what its contract's SQL warns of
+ * @param findings what its rows show, if its layout comes from head and tail
  */
 public record FileResult(
         FileRef file,
         List<RangeResult> ranges,
         List<RejectedLine> firstRejects,
         Optional<Failure> failure,
-        List<Message> warnings) {
+        List<Message> warnings,
+        Optional<Findings> findings) {
     /** Copies the lists. */
     public FileResult {
         ranges = List.copyOf(ranges);
         firstRejects = List.copyOf(firstRejects);
         warnings = List.copyOf(warnings);
+    }
+
+    /** Without findings. */
+    public FileResult(
+            FileRef file,
+            List<RangeResult> ranges,
+            List<RejectedLine> firstRejects,
+            Optional<Failure> failure,
+            List<Message> warnings) {
+        this(file, ranges, firstRejects, failure, warnings, Optional.empty());
+    }
+
+    /** The same with further findings. */
+    public FileResult plus(Optional<Findings> more) {
+        Findings all = findings.orElse(Findings.NONE).plus(more.orElse(Findings.NONE));
+        return all.equals(Findings.NONE)
+                ? this
+                : new FileResult(file, ranges, firstRejects, failure, warnings, Optional.of(all));
     }
 
     /** Rows that no SQL went over. */

@@ -34,14 +34,15 @@ public final class ReadSample {
      * @param contract the contract that judged it
      */
     public TableSample read(LedgerEntry entry, DatasetContract contract) throws IOException {
-        return read(entry.parts(Part.Kind.CURATED), entry.file(), contract);
+        return read(entry.parts(Part.Kind.CURATED), entry.file(), contract, 0).result();
     }
 
     /** Reads the first rows of a file in these parts, with the columns that they have. */
-    public TableSample read(List<Part> parts, FileRef file, DatasetContract contract) throws IOException {
+    public SampleRows read(List<Part> parts, FileRef file, DatasetContract contract, long kept) throws IOException {
         SampleRows sample = parts.isEmpty()
                 ? new SampleRows(contract)
                 : new SampleRows(PartFooter.read(hdfs, parts.get(0).path()).schema());
+        sample.keeping(kept);
         FilterCompat.Filter ofFile = FilterCompat.get(and(
                 eq(binaryColumn(PartSchema.FILE_ID), Binary.fromString(file.fileId())),
                 eq(intColumn(PartSchema.GENERATION), file.generation())));
@@ -60,6 +61,6 @@ public final class ReadSample {
                 }
             }
         }
-        return sample.result();
+        return sample;
     }
 }

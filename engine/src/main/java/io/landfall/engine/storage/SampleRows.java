@@ -6,14 +6,18 @@ import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.validation.ColumnVector;
 import io.landfall.engine.validation.TypedBatch;
 import io.landfall.format.record.ShortestDecimal;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.apache.parquet.example.data.Group;
+import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
@@ -26,6 +30,8 @@ public final class SampleRows {
 
     private final List<Described> columns;
     private final List<List<String>> shown = new ArrayList<>();
+    private final List<List<Optional<String>>> kept = new ArrayList<>();
+    private long wanted;
     private long rows;
 
     /** Takes rows under this contract. */
@@ -40,9 +46,25 @@ public final class SampleRows {
                 .toList();
     }
 
+    /** Also keeps so many of the first rows with their exact values. */
+    public SampleRows keeping(long count) {
+        wanted = count;
+        return this;
+    }
+
+    /** The rows that were kept. Dates and times are in ISO 8601. */
+    public List<List<Optional<String>>> kept() {
+        return kept;
+    }
+
+    /** The type of each column, by its name in contracts. */
+    public List<String> types() {
+        return columns.stream().map(Described::typeName).toList();
+    }
+
     /** Whether further rows would change nothing. */
     public boolean isFull() {
-        return rows >= MOST_DESCRIBED;
+        return rows >= Math.max(MOST_DESCRIBED, wanted);
     }
 
     /** Adds the selected rows of a batch. */
@@ -70,6 +92,14 @@ public final class SampleRows {
             if (isShown) {
                 texts.add(value.map(described::text).orElse(""));
             }
+        }
+        if (rows < wanted) {
+            kept.add(IntStream.range(0, columns.size())
+                    .mapToObj(column -> values.apply(column)
+                            .map(value -> value instanceof String text
+                                    ? text
+                                    : columns.get(column).text(value)))
+                    .toList());
         }
         if (isShown) {
             shown.add(texts);
@@ -143,6 +173,11 @@ public final class SampleRows {
             if (value instanceof Double number) {
                 return ShortestDecimal.of(number).replaceAll("\\.0$", "");
             }
+            if (value instanceof Long number
+                    && type.getLogicalTypeAnnotation()
+                            instanceof LogicalTypeAnnotation.DecimalLogicalTypeAnnotation decimal) {
+                return BigDecimal.valueOf(number, decimal.getScale()).toPlainString();
+            }
             if (value instanceof Long number) {
                 String text = type.getPrimitiveTypeName() == PrimitiveTypeName.INT32
                         ? type.stringifier().stringify(number.intValue())
@@ -152,6 +187,19 @@ public final class SampleRows {
                         .replaceAll("\\.(Z?)$", "$1");
             }
             return UntrustedText.line(value.toString(), LONGEST);
+        }
+
+        private String typeName() {
+            LogicalTypeAnnotation logical = type.getLogicalTypeAnnotation();
+            if (logical != null) {
+                return logical.toString().replaceFirst("\\(.*", "").toLowerCase(Locale.ROOT);
+            }
+            return switch (type.getPrimitiveTypeName()) {
+                case DOUBLE, FLOAT -> "number";
+                case BOOLEAN -> "boolean";
+                case INT32, INT64 -> "integer";
+                default -> "binary";
+            };
         }
 
         private TableSample.Column result() {

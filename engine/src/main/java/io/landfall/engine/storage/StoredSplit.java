@@ -7,6 +7,7 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.engine.layout.Findings;
 import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.parsing.UnitSplit;
 import io.landfall.engine.storage.WriteBehind.PendingFile;
@@ -81,6 +82,7 @@ public final class StoredSplit {
         private final List<RejectedLine> firstRejects = new ArrayList<>();
         private @Nullable StoredRange open;
         private boolean isHeld;
+        private Findings findings = Findings.NONE;
 
         StoredFile(FileRef file) {
             this.file = file;
@@ -112,6 +114,7 @@ public final class StoredSplit {
             files.add(of);
         }
         StoredRange range = of.range(context);
+        of.findings = of.findings.plus(batch.findings());
         range.read += batch.rowsRead();
         range.skipped += batch.rowsSkipped();
         range.stored += batch.selected();
@@ -206,7 +209,7 @@ public final class StoredSplit {
             for (StoredRange range : of.ranges) {
                 ranges.add(result(range, of.isHeld ? over : good, bad));
             }
-            results.add(new FileResult(of.file, ranges, of.firstRejects));
+            results.add(new FileResult(of.file, ranges, of.firstRejects).plus(Optional.of(of.findings)));
         }
         return results;
     }

@@ -5,9 +5,12 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
+import io.landfall.engine.inspection.InspectContent;
+import io.landfall.engine.inspection.LocalInspection;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.validation.RejectedRow;
 import io.landfall.format.source.UnreadableFileException;
@@ -90,8 +93,23 @@ public final class ContractEffects {
                 .map(Column::name)
                 .filter(names::contains)
                 .toList();
-        StoredRows old = StoredRows.of(before, file, common);
-        StoredRows next = StoredRows.of(contract, file, common);
+        StoredRows old = StoredRows.of(
+                before,
+                file,
+                LocalInspection.again(
+                        before, file.name(), file.original(), file.arrivedAt(), file.parameters(), entry.layout()),
+                common);
+        StoredRows next = StoredRows.of(
+                contract,
+                file,
+                file.landed(
+                        contract,
+                        new InspectContent(
+                                        contract,
+                                        Long.MAX_VALUE,
+                                        entry.layout().map(TableLayout::answers).orElse(Map.of()))
+                                .inspect(file.original())),
+                common);
         String name = entry.file().name();
         files++;
         rows += next.rows();

@@ -1,11 +1,16 @@
 package io.landfall.engine.trial;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.ledger.TableSample;
+import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.inspection.Corrections;
+import io.landfall.engine.inspection.Inspection;
 import io.landfall.engine.inspection.LandedFile;
 import io.landfall.engine.inspection.LocalInspection;
+import io.landfall.engine.layout.Findings;
 import io.landfall.engine.parsing.LocalRows;
+import io.landfall.engine.preprocessing.Preprocessing;
 import io.landfall.engine.storage.ReadSample;
 import io.landfall.engine.storage.SampleRows;
 import io.landfall.engine.validation.RejectedRow;
@@ -19,6 +24,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -27,9 +33,19 @@ import java.util.function.Consumer;
  * @param rows number of rows
  * @param rejected how many of them are rejected
  * @param violations the broken rules, the most frequent first
- * @param sample the first rows that are accepted
+ * @param stored the first rows that would be stored
+ * @param skipped rows that a step or the SQL leaves out
+ * @param notes what the file's sender should read
  */
-public record ContractTrial(long rows, long rejected, List<Violation> violations, TableSample sample) {
+public record ContractTrial(
+        long rows,
+        long rejected,
+        List<Violation> violations,
+        SampleRows stored,
+        long skipped,
+        Optional<TableLayout> layout,
+        List<Message> notes,
+        Map<String, String> parameters) {
     /** Copies the list. */
     public ContractTrial {
         violations = List.copyOf(violations);
@@ -59,44 +75,62 @@ public record ContractTrial(long rows, long rejected, List<Violation> violations
     /**
      * Tries a contract on a file. Stores and publishes nothing.
      *
-     * @throws io.landfall.format.source.UnreadableFileException if the file is refused as a whole
+     * @param kept how many rows to keep with their exact values
+     * @throws io.landfall.format.source.UnreadableFileException if the file waits, or is refused as a whole
      */
-    public static ContractTrial of(DatasetContract contract, SourceFile file) throws IOException {
-        long[] counts = new long[2];
+    public static ContractTrial of(DatasetContract contract, SourceFile file, Inspection inspection, long kept)
+            throws IOException {
+        LandedFile landed = file.landed(contract, inspection);
+        long[] counts = new long[3];
+        Findings[] findings = {Findings.NONE};
         Map<String, Violation> violations = new LinkedHashMap<>();
-        SampleRows sample = new SampleRows(contract);
+
         Consumer<RejectedRow> rejects = row -> {
             counts[1]++;
             violations.merge(row.key(), new Violation(1, new ArrayList<>(List.of(row))), Violation::with);
         };
         Consumer<TypedBatch> typed = batch -> {
-            sample.add(batch);
+            findings[0] = findings[0].plus(batch.findings());
             counts[0] += batch.rowsRead();
             batch.rejected().forEach(rejects);
         };
-        TableSample stored;
+        SampleRows stored;
         if (contract.sql().isPresent()) {
-            stored = SqlTrial.run(
-                    contract,
-                    file,
-                    typed,
-                    rejects,
-                    (files, parts, ref) -> new ReadSample(files).read(parts, ref, contract));
+            stored = SqlTrial.run(contract, file, landed, typed, rejects, (files, parts, ref) -> {
+                counts[2] = parts.stream().mapToLong(Part::rows).sum();
+                return new ReadSample(files).read(parts, ref, contract, kept);
+            });
         } else {
-            validate(contract, file, typed);
-            stored = sample.result();
+            SampleRows sample = new SampleRows(contract).keeping(kept);
+            validate(contract, file, landed, typed.andThen(batch -> {
+                sample.add(new Preprocessing().apply(batch));
+                counts[2] += batch.selected();
+            }));
+            stored = sample;
         }
         List<Violation> sorted = violations.values().stream()
                 .sorted(Comparator.comparingLong(Violation::rows).reversed())
                 .toList();
-        return new ContractTrial(counts[0], counts[1], sorted, stored);
+        List<Message> notes = new ArrayList<>(landed.codedNotes());
+        Optional<TableLayout> layout = landed.layout();
+        if (layout.isPresent()) {
+            layout = Optional.of(findings[0].judge(layout.get(), landed.header(), contract, notes::add));
+        }
+        return new ContractTrial(
+                counts[0],
+                counts[1],
+                sorted,
+                stored,
+                counts[0] - counts[1] - counts[2],
+                layout,
+                notes,
+                landed.parameters());
     }
 
     /** Passes all validated batches to a consumer. A batch is valid until the consumer returns. */
-    public static void validate(DatasetContract contract, SourceFile file, Consumer<TypedBatch> consumer)
+    public static void validate(
+            DatasetContract contract, SourceFile file, LandedFile landed, Consumer<TypedBatch> consumer)
             throws IOException {
-        LandedFile landed =
-                LocalInspection.inspect(contract, file.name(), file.original(), file.arrivedAt(), file.parameters());
         Validation validation = new Validation();
         LocalRows.read(
                 landed,
@@ -115,5 +149,9 @@ public record ContractTrial(long rows, long rejected, List<Violation> violations
      * @param hdfs where the rows of other datasets lie, for SQL that reads them
      */
     public record SourceFile(
-            String name, Original original, Instant arrivedAt, Map<String, String> parameters, String hdfs) {}
+            String name, Original original, Instant arrivedAt, Map<String, String> parameters, String hdfs) {
+        LandedFile landed(DatasetContract contract, Inspection inspection) {
+            return LocalInspection.landed(contract, name, original, arrivedAt, parameters, inspection);
+        }
+    }
 }

@@ -9,7 +9,6 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.Corrections;
 import io.landfall.engine.inspection.LandedFile;
-import io.landfall.engine.inspection.LocalInspection;
 import io.landfall.engine.inspection.Manifest;
 import io.landfall.engine.inspection.SqlInputs;
 import io.landfall.engine.parsing.LocalRows;
@@ -59,12 +58,12 @@ final class SqlTrial {
     static <T> T run(
             DatasetContract contract,
             SourceFile file,
+            LandedFile landed,
             Consumer<TypedBatch> typed,
             Consumer<RejectedRow> rejects,
             Reader<T> reader)
             throws IOException {
-        LandedFile landed =
-                LocalInspection.inspect(contract, file.name(), file.original(), file.arrivedAt(), file.parameters());
+
         Path folder = Files.createTempDirectory("landfall-try-");
         Hdfs files = Hdfs.connect("file:" + folder);
         ContractSql sql = contract.sql().orElseThrow();
@@ -94,7 +93,8 @@ final class SqlTrial {
             List<Part> parts = result.ranges().stream()
                     .flatMap(range -> range.parts().stream())
                     .filter(part -> part.kind() == Part.Kind.CURATED)
-                    .limit(1)
+                    .reduce(Part::plus)
+                    .stream()
                     .toList();
             return reader.read(files, parts, landed.file());
         } catch (InterruptedException e) {

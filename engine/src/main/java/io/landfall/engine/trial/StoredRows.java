@@ -3,6 +3,7 @@ package io.landfall.engine.trial;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.engine.inspection.LandedFile;
 import io.landfall.engine.preprocessing.Preprocessing;
 import io.landfall.engine.storage.ReadValues;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
@@ -33,22 +34,24 @@ final class StoredRows {
      *
      * @param compared names of the columns whose values matter
      */
-    static StoredRows of(DatasetContract contract, SourceFile file, List<String> compared) throws IOException {
+    static StoredRows of(DatasetContract contract, SourceFile file, LandedFile landed, List<String> compared)
+            throws IOException {
         StoredRows result = new StoredRows();
         if (contract.sql().isPresent()) {
-            return SqlTrial.run(contract, file, result::addRejected, result::addRejected, (files, parts, ref) -> {
-                ReadValues.each(files, parts, (row, column, value) -> {
-                    int order = compared.indexOf(column);
-                    if (order >= 0) {
-                        result.add(row, value.map(StoredRows::hash).orElse(MISSING), order + 1L);
-                    }
-                });
-                return result;
-            });
+            return SqlTrial.run(
+                    contract, file, landed, result::addRejected, result::addRejected, (files, parts, ref) -> {
+                        ReadValues.each(files, parts, (row, column, value) -> {
+                            int order = compared.indexOf(column);
+                            if (order >= 0) {
+                                result.add(row, value.map(StoredRows::hash).orElse(MISSING), order + 1L);
+                            }
+                        });
+                        return result;
+                    });
         }
         List<Column> columns = contract.columns();
         Preprocessing preprocessing = new Preprocessing();
-        ContractTrial.validate(contract, file, validated -> {
+        ContractTrial.validate(contract, file, landed, validated -> {
             result.addRejected(validated);
             TypedBatch batch = preprocessing.apply(validated);
             for (int column = 0; column < columns.size(); column++) {

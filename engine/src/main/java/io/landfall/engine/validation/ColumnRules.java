@@ -3,6 +3,7 @@ package io.landfall.engine.validation;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.engine.value.SpelledValue;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.Charset;
@@ -19,6 +20,9 @@ final class ColumnRules {
     static final String HOLDS = "";
 
     private final Column column;
+    private final Charset charset;
+    private final char decimalSeparator;
+    private final Optional<SpelledValue> spelled;
     private final NumberParser numbers;
     private final Optional<ThousandsSeparator> thousands;
     private final Optional<NumberSymbols> symbols;
@@ -35,8 +39,12 @@ final class ColumnRules {
     private final double minimumDouble;
     private final double maximumDouble;
 
-    ColumnRules(Column column, CsvDialect dialect) {
-        Charset charset = Charset.forName(dialect.charset());
+    ColumnRules(WrittenColumn written) {
+        Column column = written.column();
+        CsvDialect dialect = written.dialect();
+        this.spelled = written.spelling().map(spelling -> new SpelledValue(column.type(), spelling));
+        this.decimalSeparator = dialect.decimalSeparator();
+        this.charset = Charset.forName(dialect.charset());
         this.column = column;
         this.numbers = new NumberParser(dialect.decimalSeparator());
         this.thousands = dialect.thousandsSeparator() == CsvDialect.NONE
@@ -118,6 +126,30 @@ final class ColumnRules {
      * @return the broken rule, or {@link #HOLDS}
      */
     String take(byte[] bytes, int start, int length, ColumnVector vector, int row) {
+        String broken = check(bytes, start, length, vector, row, false);
+        if (spelled.isEmpty()
+                || (vector instanceof ColumnVector.Texts ? broken.equals("encoding") : !broken.equals("type"))) {
+            return broken;
+        }
+        byte[] bare = spelled.get().text(texts.lenient(bytes, start, length)).getBytes(charset);
+        return check(bare, 0, bare.length, vector, row, true);
+    }
+
+    /** Stores a value that is not written as declared. */
+    private String respelled(SpelledValue value, String text, ColumnVector vector, int row) {
+        if (isNumber()) {
+            return value.number(text)
+                    .map(number ->
+                            number.toString().replace('.', decimalSeparator).getBytes(charset))
+                    .map(digits -> typed(digits, 0, digits.length, vector, row))
+                    .orElse("type");
+        }
+        return value.stored(text)
+                .map(stored -> bounded(stored, (ColumnVector.Longs) vector, row))
+                .orElse("type");
+    }
+
+    private String check(byte[] bytes, int start, int length, ColumnVector vector, int row, boolean respell) {
         int from = start;
         int to = start + length;
         if (!(vector instanceof ColumnVector.Texts)) {
@@ -138,6 +170,9 @@ final class ColumnRules {
             broken = number(symbols.get().result(), 0, alone, vector, row);
         } else {
             broken = number(bytes, from, to - from, vector, row);
+        }
+        if (respell && broken.equals("type")) {
+            broken = respelled(spelled.orElseThrow(), texts.lenient(bytes, from, to - from), vector, row);
         }
         if (broken.isEmpty() && pattern.isPresent() && !pattern.get().matches(bytes, from, to - from)) {
             broken = "pattern";
@@ -214,6 +249,10 @@ final class ColumnRules {
             }
             value = numbers.longResult();
         }
+        return bounded(value, vector, row);
+    }
+
+    private String bounded(long value, ColumnVector.Longs vector, int row) {
         vector.set(row, value);
         return value < minimumLong ? "minimum" : value > maximumLong ? "maximum" : HOLDS;
     }

@@ -29,10 +29,14 @@ abstract sealed class ColumnValidator {
     }
 
     /** Creates the validator for a column's type. */
-    static ColumnValidator of(Column column, CsvDialect dialect, FieldUnquoter fields) {
-        ColumnRules rules = new ColumnRules(column, dialect);
+    static ColumnValidator of(WrittenColumn written, FieldUnquoter fields) {
+        Column column = written.column();
+        CsvDialect dialect = written.dialect();
+        ColumnRules rules = new ColumnRules(written);
         if (column.type() instanceof ColumnType.Text) {
-            return new TextValues(rules, fields, column, dialect);
+            return written.spelling().isPresent()
+                    ? new AnyValues(rules, fields, dialect)
+                    : new TextValues(rules, fields, column, dialect);
         }
         boolean usual = column.pattern().isEmpty()
                 && column.allowed().isEmpty()
@@ -53,8 +57,8 @@ abstract sealed class ColumnValidator {
     }
 
     /** Creates a validator that passes every value to {@link ColumnRules}, as a reference for tests. */
-    static ColumnValidator slow(Column column, CsvDialect dialect, FieldUnquoter fields) {
-        return new AnyValues(new ColumnRules(column, dialect), fields, dialect);
+    static ColumnValidator slow(WrittenColumn written, FieldUnquoter fields) {
+        return new AnyValues(new ColumnRules(written), fields, written.dialect());
     }
 
     final Column column() {

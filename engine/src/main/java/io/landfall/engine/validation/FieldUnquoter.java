@@ -2,23 +2,15 @@ package io.landfall.engine.validation;
 
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.format.csv.CsvParser;
 import java.util.Arrays;
 
 /** Removes quotes and escape characters from CSV fields. */
 final class FieldUnquoter {
-    /** A value that no byte equals. */
-    private static final int NO_BYTE = 256;
-
-    private final int quote;
-    private final int escape;
+    private final CsvDialect dialect;
 
     FieldUnquoter(CsvDialect dialect) {
-        this.quote = sign(dialect.quote());
-        this.escape = sign(dialect.escape());
-    }
-
-    private static int sign(char sign) {
-        return sign == CsvDialect.NONE ? NO_BYTE : sign;
+        this.dialect = dialect;
     }
 
     /** Returns the text of any field. */
@@ -32,20 +24,6 @@ final class FieldUnquoter {
 
     /** Returns the text of a field that contains escapes. */
     byte[] unescaped(SliceBatch batch, int column, int row) {
-        byte[] data = batch.data();
-        int start = batch.start(column, row);
-        boolean quoted = start > 0 && data[start - 1] == quote;
-        byte[] plain = new byte[batch.length(column, row)];
-        int length = 0;
-        int end = start + plain.length;
-        for (int i = start; i < end; i++) {
-            if (data[i] == escape && i + 1 < end) {
-                i++;
-            } else if (quoted && data[i] == quote) {
-                i++; // a doubled quote stands for one
-            }
-            plain[length++] = data[i];
-        }
-        return Arrays.copyOf(plain, length);
+        return CsvParser.unescaped(batch.data(), batch.start(column, row), batch.length(column, row), dialect);
     }
 }

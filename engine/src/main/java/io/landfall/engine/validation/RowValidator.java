@@ -10,6 +10,7 @@ import io.landfall.engine.validation.RowViolations.Violation;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Validates batches against one contract, column by column. A rejected row reports one rule for each faulty column, and
@@ -26,6 +27,7 @@ public final class RowValidator {
     private static final int MAX_VALUE_CHARS = 1_000;
     private static final int MAX_RAW_CHARS = 100_000;
 
+    private final List<WrittenColumn> columns;
     private final List<ColumnValidator> checks;
     private final RejectionMessages reasons;
     private final TextDecoder texts;
@@ -73,15 +75,25 @@ public final class RowValidator {
      * @param fast whether to use the fast parsers for common notations; the results are the same
      */
     RowValidator(List<Column> columns, CsvDialect dialect, List<List<String>> keys, boolean fast) {
+        this(
+                dialect,
+                columns.stream()
+                        .map(column -> new WrittenColumn(column, dialect, Optional.empty()))
+                        .toList(),
+                new UniqueKeys(columns, keys),
+                fast);
+    }
+
+    /** Compiles the rules of columns as one table writes them. */
+    RowValidator(CsvDialect dialect, List<WrittenColumn> columns, UniqueKeys keys, boolean fast) {
+        this.columns = columns;
         this.fields = new FieldUnquoter(dialect);
         this.checks = columns.stream()
-                .map(column -> fast
-                        ? ColumnValidator.of(column, dialect, fields)
-                        : ColumnValidator.slow(column, dialect, fields))
+                .map(column -> fast ? ColumnValidator.of(column, fields) : ColumnValidator.slow(column, fields))
                 .toList();
         this.reasons = new RejectionMessages(dialect);
         this.texts = new TextDecoder(Charset.forName(dialect.charset()));
-        this.keys = new UniqueKeys(columns, keys);
+        this.keys = keys;
         this.scratch = new Scratch(checks);
     }
 
@@ -181,7 +193,9 @@ public final class RowValidator {
         Column column = checks.get(index).column();
         byte[] bytes = fields.of(batch, index, row);
         String value = shortened(texts.lenient(bytes, 0, bytes.length), MAX_VALUE_CHARS);
-        Message reason = rule.equals(UniqueKeys.RULE) ? keys.reason(row) : reasons.of(column, rule, value);
+        Message reason = rule.equals(UniqueKeys.RULE)
+                ? keys.reason(row)
+                : new RejectionMessages(columns.get(index).dialect()).of(column, rule, value);
         return new Fault(column.name(), rule, value, reason);
     }
 

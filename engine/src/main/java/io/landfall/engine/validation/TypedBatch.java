@@ -1,5 +1,6 @@
 package io.landfall.engine.validation;
 
+import io.landfall.engine.layout.Findings;
 import io.landfall.engine.parsing.RangeContext;
 import java.util.List;
 
@@ -19,6 +20,7 @@ public final class TypedBatch {
     private final Runnable keep;
     private int selected;
     private int skipped;
+    private Findings findings = Findings.NONE;
 
     TypedBatch(
             RangeContext context,
@@ -44,6 +46,15 @@ public final class TypedBatch {
     /** Prevents the reuse of this batch's buffers. */
     public void keep() {
         keep.run();
+    }
+
+    /** What these rows show of a file whose layout comes from head and tail. */
+    public Findings findings() {
+        return findings;
+    }
+
+    void found(Findings seen) {
+        findings = seen;
     }
 
     /** The range that the rows come from. */

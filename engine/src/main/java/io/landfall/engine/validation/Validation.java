@@ -1,39 +1,75 @@
 package io.landfall.engine.validation;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.reading.Spelling;
+import io.landfall.contract.reading.Table;
 import io.landfall.engine.inspection.LandedFile;
+import io.landfall.engine.layout.Findings;
+import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.parsing.SliceBatch;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Validates each batch against the contract of its file. */
+/** Validates each batch against the contract of its file, in the file's spelling. */
 public final class Validation {
+    private @Nullable Compiled compiled;
 
-    private @Nullable RulesKey currentKey;
-    private @Nullable RowValidator validator;
+    /** Everything that the rules of a file depend on. */
+    private record RulesKey(
+            String contractSha256,
+            CsvDialect dialect,
+            Map<String, Spelling> spellings,
+            Map<String, String> parameters,
+            long arrival,
+            boolean sampled) {}
 
-    /** Key of a compiled validator: everything that the rules of a file depend on. */
-    private record RulesKey(String contractSha256, String charset, Map<String, String> parameters, long arrival) {}
+    private record Compiled(RulesKey key, RowValidator validator, UniqueKeys keys, Optional<RowScreen> screen) {}
 
     /** The result is valid until the next call. */
     public TypedBatch validate(SliceBatch batch) {
-        RowValidator current = validator;
-        LandedFile landed = batch.context().file();
-        RulesKey file = new RulesKey(
-                batch.context().contract().sha256(),
-                landed.textCharset(),
-                landed.parameters(),
-                arrival(batch.context().contract(), landed));
-        if (current == null || !file.equals(currentKey)) {
-            currentKey = file;
-            current = new RowValidator(
-                    batch.context().columns(),
-                    batch.context().dialect(),
-                    batch.context().contract().fileRules().keys());
-            validator = current;
-        }
-        return current.validate(batch);
+        RangeContext context = batch.context();
+        Optional<Table> table = context.table();
+        RulesKey key = new RulesKey(
+                context.contract().sha256(),
+                context.dialect(),
+                table.map(Table::spellings).orElse(Map.of()),
+                context.file().parameters(),
+                arrival(context.contract(), context.file()),
+                table.filter(Table::sampled).isPresent());
+        Compiled current = compiled != null && compiled.key().equals(key) ? compiled : compile(key, context);
+        compiled = current;
+        TypedBatch typed = current.validator().validate(batch);
+        current.screen()
+                .ifPresent(screen ->
+                        typed.found(new Findings(BatchSums.of(batch, typed), screen.contradiction(batch, typed))));
+        return typed;
+    }
+
+    /** The tables of a zip may differ in spelling, and still share their keys. */
+    private Compiled compile(RulesKey key, RangeContext context) {
+        DatasetContract contract = context.contract();
+        List<Column> columns = context.columns();
+        UniqueKeys keys = compiled != null
+                        && context.range().entry() > 0
+                        && compiled.key().contractSha256().equals(key.contractSha256())
+                ? compiled.keys()
+                : new UniqueKeys(columns, contract.fileRules().keys());
+        List<WrittenColumn> written = columns.stream()
+                .map(column -> WrittenColumn.of(
+                        contract,
+                        column,
+                        key.dialect(),
+                        Optional.ofNullable(key.spellings().get(column.name()))))
+                .toList();
+        return new Compiled(
+                key,
+                new RowValidator(key.dialect(), written, keys, true),
+                keys,
+                key.sampled() ? Optional.of(new RowScreen(contract, key.dialect())) : Optional.empty());
     }
 
     /** What the rules take from the file's arrival: only the year, unless a column says more. */

@@ -43,7 +43,7 @@ class ContractDraftTest {
 
     private ContractDraft draft(String name, byte[] content, int answer) throws IOException {
         SourceFile file = new SourceFile(name, new BytesOriginal(content), ARRIVAL, Map.of(), "");
-        return ContractDraft.of(file, "", CsvDialect.FIND_CHARSET, (question, answers, preselected) -> {
+        return ContractDraft.of(List.of(file), "", CsvDialect.FIND_CHARSET, (question, answers, preselected) -> {
             asked.add(question.english());
             return answer < 0 ? preselected : answer;
         });
@@ -144,15 +144,15 @@ class ContractDraftTest {
         assertThat(draft.contract().dataset()).isEqualTo("sales");
         assertThat(draft.contract().arrival().include()).containsExactly("*.txt");
         assertThat(draft.contract().csv().thousandsSeparator()).isEqualTo(' ');
-        assertThat(draft.contract().csv().nullWords()).containsExactly("NA");
+        assertThat(draft.contract().reading().nullWords()).isEqualTo(Map.of("pieces", List.of("NA")));
         assertThat(draft.contract().columns())
                 .extracting(Column::name, Column::type, Column::required)
                 .containsExactly(
                         tuple("day", new ColumnType.Date("dd.MM.yyyy"), true),
-                        tuple("article", new ColumnType.Text(), true),
-                        tuple("price", new ColumnType.Float64(), true),
+                        tuple("article", new ColumnType.Text(), false),
+                        tuple("price", new ColumnType.Decimal(18, 2), false),
                         tuple("pieces", new ColumnType.Int64(), false),
-                        tuple("paid", new ColumnType.Bool(), true));
+                        tuple("paid", new ColumnType.Bool(), false));
     }
 
     @Test
@@ -172,7 +172,7 @@ class ContractDraftTest {
     @Test
     void asksWhatACommaMeansOnlyIfAllNumbersLeaveThatOpen() throws IOException {
         draft("a.csv", "a;b\n1,234;x\n5,678;y\n");
-        assertThat(asked).containsExactly("Is 1,234 less than a thousand?");
+        assertThat(asked).containsExactly("What does 1,234 in 'a' mean?");
 
         asked.clear();
         assertThat(draft("b.csv", "a;b\n1,234;x\n5,6;y\n").contract().csv().decimalSeparator())
@@ -191,7 +191,7 @@ class ContractDraftTest {
 
         ContractDraft draft = draft("prices.csv", text);
 
-        assertThat(type(draft, "price")).isEqualTo(new ColumnType.Float64());
+        assertThat(type(draft, "price")).isEqualTo(new ColumnType.Decimal(18, 2));
         assertThat(draft.trial().rejected()).isZero();
     }
 
@@ -275,7 +275,7 @@ class ContractDraftTest {
         assertThat(draft.trial().rows()).isEqualTo(60);
         assertThat(draft.trial().rejected()).isZero();
         assertThat(draft.yaml())
-                .contains("trailer: {prefix: \"Итого\"}")
+                .doesNotContain("trailer")
                 .contains("{form: table-summary, columns: {time: data, category: magazin}}");
         assertThat(draft("Продажи_12.csv", sales.toString()).yaml()).doesNotContain("trailer");
     }

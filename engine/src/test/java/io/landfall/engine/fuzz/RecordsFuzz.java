@@ -18,7 +18,7 @@ import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.engine.validation.RejectedRow;
 import io.landfall.engine.validation.RowValidator;
 import io.landfall.engine.validation.TypedBatch;
-import io.landfall.format.RecordReaders;
+import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
 import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.BytesOriginal;
@@ -71,7 +71,7 @@ public final class RecordsFuzz {
             long rows = 0;
             try (Container container = Container.open(new BytesOriginal(file), ContentLimits.DEFAULT)) {
                 int entry = landed.entries().get(range.entry()).number();
-                for (SliceBatch batch : ReadRange.ofRecords(context, RecordReaders.open(contract, container, entry))) {
+                for (SliceBatch batch : ReadRange.ofRecords(context, Formats.open(contract, container, entry))) {
                     TypedBatch typed = validator.validate(batch);
                     typed.rejected().forEach(RecordsFuzz::check);
                     rows += batch.rows();

@@ -11,7 +11,7 @@ import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.parsing.ReadRange;
 import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.engine.preprocessing.Preprocessing;
-import io.landfall.format.RecordReaders;
+import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.format.source.ContentLimits;
@@ -274,7 +274,7 @@ class DeclaredValuesTest {
         LandedFile landed = LandedBytes.landed(contract, file, 1 << 20, 1 << 16);
         RangeContext context = ParsedText.range(landed, 0, contract);
         try (Container container = Container.open(new BytesOriginal(file), ContentLimits.DEFAULT)) {
-            SliceBatch read = ReadRange.ofRecords(context, RecordReaders.open(contract, container, 0))
+            SliceBatch read = ReadRange.ofRecords(context, Formats.open(contract, container, 0))
                     .get(0);
             TypedBatch batch = new Validation().validate(read);
             ColumnVector.Longs values = (ColumnVector.Longs) batch.column(0);

@@ -9,13 +9,13 @@ import io.landfall.contract.dataset.TableWidth;
 import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.form.InvalidFormException;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.sql.SqlCheck;
 import io.landfall.engine.trial.ContractEffects;
-import io.landfall.engine.trial.ContractTrial;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -48,11 +48,14 @@ public final class ContractTools {
     private static final int EXAMPLES = 20;
 
     private static final String TRY_USAGE = """
-            Usage: ./landfall try <contract> <file>… [--watch]
+            Usage: ./landfall try <contract> <file>… [options]
                    ./landfall try <contract> --last <n>
-            Shows which rows of files a contract would reject, and why. Stores and publishes nothing.
+            Shows how files would be read, which rows would be stored, and why others not. Stores and publishes nothing.
             The contract is a file or the name of a dataset. Companions are read from beside each file.
 
+              --rows <n>   how many of the stored rows to show, or all (default: 5)
+              --json       print one JSON object, whatever the exit code
+              --strict     exit with 2 also if a row is rejected (default: only if a file is refused or waits)
               --last <n>   use the newest n files that were processed, and show what the contract changes for them
               --watch      try again whenever the contract or its SQL is saved, with the first 20 rows for each rule
             """;
@@ -221,7 +224,8 @@ public final class ContractTools {
     }
 
     private void tryOut(List<String> words) throws WrongInputException, IOException {
-        ToolArguments arguments = ToolArguments.parse(words, List.of("--last"), List.of("--watch"));
+        ToolArguments arguments =
+                ToolArguments.parse(words, List.of("--last", "--rows"), List.of("--watch", "--json", "--strict"));
         List<String> files = arguments.files();
         if (files.isEmpty() || (files.size() == 1) != arguments.has("--last")) {
             throw new WrongInputException("give a contract, and files or --last; ./landfall try --help");
@@ -229,10 +233,19 @@ public final class ContractTools {
         List<String> tried = files.subList(1, files.size());
         if (arguments.has("--watch") && !arguments.has("--last")) {
             new WatchTool(context, contractFile(files.get(0)))
-                    .run(() -> guarded("try", () -> tryFiles(contract(files.get(0)), tried, EXAMPLES)));
+                    .run(() -> guarded(
+                            "try", () -> new TryTool(context, arguments, EXAMPLES).run(contract(files.get(0)), tried)));
             return;
         }
-        DatasetContract contract = contract(files.get(0));
+        DatasetContract contract;
+        try {
+            contract = contract(files.get(0));
+        } catch (InvalidContractException | WrongInputException e) {
+            if (arguments.has("--json")) {
+                context.out().println(Json.pretty(Map.of("files", List.of(), "error", String.valueOf(e.getMessage()))));
+            }
+            throw e;
+        }
         if (arguments.has("--last")) {
             String last = arguments.value("--last").orElse("");
             if (!last.matches("[1-9]\\d{0,5}")) {
@@ -243,31 +256,6 @@ public final class ContractTools {
             context.out().println(effects.english());
             return;
         }
-        tryFiles(contract, tried, 1);
-    }
-
-    private void tryFiles(DatasetContract contract, List<String> files, int examples)
-            throws WrongInputException, IOException {
-        int refused = 0;
-        for (String file : files) {
-            String subject = UntrustedText.line(file, 100) + ": ";
-            try {
-                ContractTrial trial = ContractTrial.of(contract, context.withCompanions(file, contract));
-                context.print(subject, trial, examples, context.out());
-                if (contract.sql().isPresent()) {
-                    context.print(trial.sample(), context.out());
-                }
-                if (!contract.fileRules().permit(trial.rows(), trial.rejected())) {
-                    context.out().println("  The contract's rules for the whole file refuse it.");
-                    refused++;
-                }
-            } catch (UnreadableFileException e) {
-                context.out().println(subject + "refused: " + UntrustedText.message(e.explanation()));
-                refused++;
-            }
-        }
-        if (refused > 0) {
-            throw new WrongInputException(refused + " of " + files.size() + " files would be refused");
-        }
+        new TryTool(context, arguments, 1).run(contract, tried);
     }
 }

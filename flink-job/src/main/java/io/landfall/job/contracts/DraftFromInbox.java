@@ -32,12 +32,12 @@ public final class DraftFromInbox {
      */
     ContractDraft draft(String dataset, String path, Instant arrivedAt, Questions questions) throws IOException {
         return ContractDraft.of(
-                new SourceFile(
+                List.of(new SourceFile(
                         path.substring(path.indexOf('/') + 1),
                         new LocalFile(FileNameCodec.path(inbox, path)),
                         arrivedAt,
                         Map.of(),
-                        ""),
+                        "")),
                 dataset,
                 CsvDialect.FIND_CHARSET,
                 questions);

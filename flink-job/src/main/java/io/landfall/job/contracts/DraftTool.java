@@ -3,6 +3,8 @@ package io.landfall.job.contracts;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.draft.ContractDraft;
+import io.landfall.engine.draft.Questions;
+import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -10,6 +12,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,14 +20,15 @@ import java.util.regex.Pattern;
 /** {@code ./landfall draft}: proposes a contract for a file, and tries it on that file. */
 final class DraftTool {
     static final String USAGE = """
-            Usage: ./landfall draft <file> [options]
-            Proposes a contract for the files of a new dataset, from all rows of one file, and tries it on that file.
+            Usage: ./landfall draft <file>… [options]
+            Proposes a contract for the files of a new dataset, from all rows of some files, and tries it on them.
             Reads CSV, JSON, Parquet, Avro and XLSX, also compressed.
 
               --out <file>       write the contract to a new file, such as datasets/sales.odcs.yaml (default: print it)
               --dataset <name>   name of the dataset (default: from --out, or else from the file's name)
               --charset <name>   charset of a text (default: detected)
-              --yes              take the preselected answer to each question
+              --yes              take the preselected answer to each question (default without a terminal: leave them open)
+              --strict           exit with 2 unless every file would be stored whole
             """;
 
     private static final Pattern CONTRACT = Pattern.compile("(?:.*/)?([a-z][a-z0-9-]{0,63})\\.odcs\\.yaml");
@@ -37,9 +41,9 @@ final class DraftTool {
 
     void run(List<String> words) throws WrongInputException, IOException {
         ToolArguments arguments =
-                ToolArguments.parse(words, List.of("--out", "--dataset", "--charset"), List.of("--yes"));
-        if (arguments.files().size() != 1) {
-            throw new WrongInputException("give one file; ./landfall draft --help shows the options");
+                ToolArguments.parse(words, List.of("--out", "--dataset", "--charset"), List.of("--yes", "--strict"));
+        if (arguments.files().isEmpty()) {
+            throw new WrongInputException("give a file; ./landfall draft --help shows the options");
         }
         String dataset = arguments
                 .value("--dataset")
@@ -58,8 +62,12 @@ final class DraftTool {
             throw new WrongInputException("--charset " + charset + ": is not a charset of this Java; try windows-1251");
         }
         boolean asks = context.interactive() && !arguments.has("--yes");
+        List<SourceFile> files = new ArrayList<>();
+        for (String file : arguments.files()) {
+            files.add(context.file(file));
+        }
         ContractDraft draft = ContractDraft.of(
-                context.file(arguments.files().get(0)), dataset, charset, asks ? this::ask : this::assume);
+                files, dataset, charset, asks ? this::ask : arguments.has("--yes") ? this::assume : new LeaveOpen());
         if (arguments.has("--out")) {
             Path target = context.folder().resolve(arguments.value("--out").orElse(""));
             Files.writeString(target, draft.yaml(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -68,7 +76,16 @@ final class DraftTool {
             context.out().flush();
             context.err().println();
         }
-        context.print("", draft.trial(), context.err());
+        TrialText text = new TrialText(context.err(), 1);
+        for (int i = 0; i < files.size(); i++) {
+            text.print(files.get(i).name(), draft.trials().get(i));
+        }
+        draft.waiting()
+                .forEach(question -> context.err().println("In the inbox it would wait for an answer: " + question));
+        if (arguments.has("--strict")
+                && (!draft.waiting().isEmpty() || draft.trials().stream().anyMatch(trial -> trial.rejected() > 0))) {
+            throw new WrongInputException("not every file would be stored whole");
+        }
         String name = draft.contract().dataset();
         context.err()
                 .println(
@@ -76,6 +93,19 @@ final class DraftTool {
                                 ? "./landfall apply puts the contract into force; then put files into inbox/" + name
                                         + "/"
                                 : "To use the contract, add --out datasets/" + name + ".odcs.yaml");
+    }
+
+    /** Answers nothing. */
+    private static final class LeaveOpen implements Questions {
+        @Override
+        public int choose(Message question, List<Message> answers, int preselected) {
+            return preselected;
+        }
+
+        @Override
+        public boolean isAnswered() {
+            return false;
+        }
     }
 
     private static boolean isCharset(String name) {

@@ -11,9 +11,11 @@ import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.inspection.LandedFile;
 import io.landfall.engine.inspection.Manifest;
+import io.landfall.engine.layout.Findings;
 import io.landfall.engine.storage.FileResult;
 import io.landfall.engine.storage.Footers;
 import io.landfall.engine.storage.HeldParts;
+import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.event.OversizedNote;
 import io.landfall.job.landing.FileHistory;
 import java.io.IOException;
@@ -75,12 +77,22 @@ final class JudgeFiles {
                 .largestFile()
                 .filter(most -> file.bytes() > most)
                 .ifPresent(most -> notes.add(0, OversizedNote.of(file.bytes(), most)));
+        Optional<Failure> question = Optional.empty();
+        if (file.layout().isPresent()) {
+            try {
+                entry.layout(Optional.of(result.findings()
+                        .orElse(Findings.NONE)
+                        .judge(file.layout().get(), file.header(), contract, notes::add)));
+            } catch (UnreadableFileException e) {
+                question = Optional.of(e.failure("sealing"));
+            }
+        }
         entry.codedNotes(notes);
         Optional<Failure> failure = Balance.problem(file, result.ranges(), footers)
                 .map(JudgeFiles::unbalanced)
                 .or(result::failure);
         if (failure.isEmpty()) {
-            failure = FileLimits.problem(contract.fileRules(), entry.rows(), result.firstRejects());
+            failure = question.or(() -> FileLimits.problem(contract.fileRules(), entry.rows(), result.firstRejects()));
         }
         if (failure.isPresent()) {
             entry.failed(failure.get());

@@ -136,7 +136,9 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
                         timers.registerProcessingTimeTimer(timers.currentProcessingTime() + LOOK_AGAIN_MILLIS);
                         return;
                     }
-                    results = computed.get();
+                    computed.get()
+                            .forEach((id, after) ->
+                                    results.merge(id, after, (typed, any) -> after.plus(typed.findings())));
                 }
                 entries = ledger.write(done.unit(), files.entries(manifest, results));
                 if (contract.sql().isPresent()) {
@@ -197,7 +199,9 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
         ranges.addAll(next.ranges());
         List<RejectedLine> rejects = new ArrayList<>(first.firstRejects());
         rejects.addAll(next.firstRejects());
-        return new FileResult(first.file(), ranges, rejects.subList(0, Math.min(FIRST, rejects.size())));
+        return new FileResult(first.file(), ranges, rejects.subList(0, Math.min(FIRST, rejects.size())))
+                .plus(first.findings())
+                .plus(next.findings());
     }
 
     private static StageEvent progress(SplitDone done, List<SplitDone> known) {

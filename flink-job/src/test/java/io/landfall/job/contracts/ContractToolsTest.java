@@ -90,7 +90,7 @@ class ContractToolsTest {
         assertThat(err()).contains("1 of 2 files would be refused");
         assertThat(out())
                 .contains("later.csv: 1 of 3 rows pass. The others:\n  2 rows, first line 2: 'pressure': 'high'")
-                .contains("other.csv: refused: the file lacks the columns 'pump', 'pressure'");
+                .contains("other.csv: refused: this is a table of other columns: 'colour'");
     }
 
     @Test
@@ -164,9 +164,11 @@ class ContractToolsTest {
         assertThat(out()).isEqualTo("""
                         pumps.csv: 1 of 3 rows pass. The others:
                           2 rows, first line 2: A has only 1.5
-                          The first rows as they would be stored:
-                            pump                     C
-                            pressure                 3.5
+                          Layout: UTF-8, commas, header in line 1
+
+                  pump  pressure
+                  C     3.5
+
                         """);
         Files.writeString(sql, "CREATE VIEW checks AS SELECT count(*) < 5 AS \"too few pumps\" FROM input");
         assertThat(run("try", "pumps.odcs.yaml", "pumps.csv")).isEqualTo(2);
@@ -206,7 +208,7 @@ class ContractToolsTest {
     void triesTheContractOfADatasetByItsName() {
         String sample = ROOT.resolve("samples/climate-daily/weather.csv").toString();
         assertThat(run("try", "climate-daily", sample)).isZero();
-        assertThat(out()).endsWith("weather.csv: 2,922 of 2,922 rows pass.\n");
+        assertThat(out()).contains("weather.csv: 2,922 of 2,922 rows pass.\n");
     }
 
     @Test

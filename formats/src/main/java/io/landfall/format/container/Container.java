@@ -126,6 +126,11 @@ public final class Container implements Closeable {
         limits.check(size, original.length());
     }
 
+    /** Whether the file is a package of Office Open XML, which only {@link #seekable} opens. */
+    public boolean isOffice() {
+        return office;
+    }
+
     /** The limits for this file. */
     public ContentLimits limits() {
         return limits;

@@ -2,6 +2,7 @@ package io.landfall.format.csv;
 
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.format.text.SignFinder;
+import java.util.Arrays;
 
 /**
  * Finds the fields of delimited records in a block of bytes, by the same grammar that landing cut the file by. Makes no
@@ -50,6 +51,30 @@ public final class CsvParser {
         this.byWords = escape == NO_BYTE && comment == NO_BYTE && delimiter < 0x80;
         this.finder = new SignFinder((byte) delimiter, quote == NO_BYTE ? LF : (byte) quote);
         this.line = firstLine;
+    }
+
+    /** The text of a field that was reported as escaped. */
+    public static byte[] unescaped(byte[] data, int start, int length, CsvDialect dialect) {
+        int quote = sign(dialect.quote());
+        int escape = sign(dialect.escape());
+        boolean quoted = start > 0 && data[start - 1] == quote;
+        byte[] plain = new byte[length];
+        int used = 0;
+        int end = start + length;
+        for (int i = start; i < end; i++) {
+            if (data[i] == escape && i + 1 < end) {
+                i++;
+            } else if (quoted && data[i] == quote) {
+                i++; // a doubled quote stands for one
+            }
+            plain[used++] = data[i];
+        }
+        return Arrays.copyOf(plain, used);
+    }
+
+    /** The line in which the next record starts. */
+    long line() {
+        return line;
     }
 
     private static int sign(char sign) {

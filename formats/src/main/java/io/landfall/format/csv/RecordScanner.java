@@ -2,6 +2,7 @@ package io.landfall.format.csv;
 
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.LeftOut;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.text.SignFinder;
 import java.io.ByteArrayOutputStream;
@@ -69,6 +70,8 @@ public final class RecordScanner {
     private long rows;
     private long rowsBeforeRange;
     private long dataStart;
+    private long blankLines;
+    private final List<Long> firstBlankLines = new ArrayList<>();
 
     /**
      * A scanner of the text of one entry.
@@ -135,6 +138,21 @@ public final class RecordScanner {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Scanned(
             byte[] header, byte[] first, byte[] trailer, long start, long end, List<RecordRange> ranges) {}
+
+    /** The empty lines and comments below the header so far. */
+    public LeftOut blankLines() {
+        return new LeftOut(LeftOut.Kind.BLANK, blankLines, firstBlankLines);
+    }
+
+    /** The first byte of the record that has not ended yet. It may be the line feed of a CRLF. */
+    public long recordStart() {
+        return recordStart;
+    }
+
+    /** The line in which that record starts. */
+    public long recordLine() {
+        return recordLine;
+    }
 
     /** Takes the next bytes of the text. */
     public void scan(byte[] bytes, int offset, int length) throws UnreadableFileException {
@@ -327,6 +345,8 @@ public final class RecordScanner {
                 case UNITS -> phase = rowsFrom();
                 case ROWS -> endRow();
             }
+        } else if (phase == Phase.ROWS && blankLines++ < LeftOut.MAX_NAMED) {
+            firstBlankLines.add(recordLine);
         }
         recordStart = position;
         recordLine = line;

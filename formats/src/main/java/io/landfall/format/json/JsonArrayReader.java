@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Syntax;
 import io.landfall.format.record.RecordBuilder;
 import io.landfall.format.record.RecordLimits;
 import io.landfall.format.record.RecordReader;
@@ -27,6 +28,9 @@ public final class JsonArrayReader implements RecordReader {
     private final JsonParser parser;
     private final RecordBuilder record;
     private final List<String> path;
+    private final Syntax syntax;
+    private final JsonToken opening;
+    private boolean namesPassed;
     private long number;
     private boolean begun;
     private boolean ended;
@@ -36,7 +40,9 @@ public final class JsonArrayReader implements RecordReader {
      *
      * @param in UTF-8 without a byte order mark; closed with this reader
      */
-    public JsonArrayReader(InputStream in, DatasetContract contract) throws IOException {
+    public JsonArrayReader(InputStream in, DatasetContract contract, Syntax syntax) throws IOException {
+        this.syntax = syntax;
+        this.opening = syntax.kind() == Syntax.Kind.KEYED ? JsonToken.START_OBJECT : JsonToken.START_ARRAY;
         this.window = new RawRecordStream(in);
         this.parser = JsonRecordDecoder.factory().createParser((InputStream) window);
         this.record = new RecordBuilder(contract, false);
@@ -108,7 +114,7 @@ public final class JsonArrayReader implements RecordReader {
             descend(first);
             return;
         }
-        if (first != JsonToken.START_ARRAY) {
+        if (first != opening) {
             throw new UnreadableFileException(
                     RULE,
                     first == JsonToken.START_OBJECT
@@ -130,7 +136,7 @@ public final class JsonArrayReader implements RecordReader {
             }
             here = found ? parser.currentToken() : null;
         }
-        if (here != JsonToken.START_ARRAY) {
+        if (here != opening) {
             throw new UnreadableFileException(
                     RULE, Message.of("json.file-lacks-rows").with("path", path));
         }
@@ -157,7 +163,7 @@ public final class JsonArrayReader implements RecordReader {
         if (token == null) {
             throw truncated();
         }
-        if (token == JsonToken.END_ARRAY) {
+        if (token.isStructEnd()) {
             for (int left = path.size(); left > 0; left--) {
                 finishObject();
             }
@@ -171,9 +177,19 @@ public final class JsonArrayReader implements RecordReader {
             ended = true;
             return;
         }
+        if (syntax.kind() == Syntax.Kind.HEADED_ARRAYS && !namesPassed) {
+            namesPassed = true;
+            skip();
+            return;
+        }
         number++;
         long start = parser.currentTokenLocation().getByteOffset();
         window.forgetBefore(start);
+        if (token == JsonToken.FIELD_NAME
+                || (token == JsonToken.START_ARRAY && !syntax.names().isEmpty())) {
+            unnamedValues(token, start, sink);
+            return;
+        }
         if (token == JsonToken.START_OBJECT) {
             record.begin();
             JsonRecordDecoder.object(parser, record);
@@ -191,6 +207,43 @@ public final class JsonArrayReader implements RecordReader {
                 window.array(),
                 from,
                 window.index(end()) - from);
+    }
+
+    /** Reads a key with its object, or an array. The syntax has the names that they lack. */
+    private void unnamedValues(JsonToken first, long start, RecordSink sink) throws IOException {
+        List<String> names = syntax.names();
+        record.begin();
+        record.startObject();
+        int values = 0;
+        if (first == JsonToken.FIELD_NAME) {
+            record.name(names.get(values++));
+            record.text(parser.currentName());
+            parser.nextToken();
+            while (parser.nextToken() == JsonToken.FIELD_NAME) {
+                record.name(parser.currentName());
+                parser.nextToken();
+                JsonRecordDecoder.object(parser, record);
+            }
+        } else {
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                record.name(names.get(Math.min(values++, names.size() - 1)));
+                JsonRecordDecoder.object(parser, record);
+            }
+        }
+        record.endObject();
+        int from = window.index(start);
+        int length = window.index(end()) - from;
+        if (values == names.size()) {
+            record.finish(number, sink, window.array(), from, length);
+        } else {
+            sink.malformed(
+                    number,
+                    "columns",
+                    Message.of("row.columns").with("fields", values).with("expected", names.size()),
+                    window.array(),
+                    from,
+                    length);
+        }
     }
 
     /** Reads what follows the array in an object around it. */

@@ -1,5 +1,6 @@
 package io.landfall.format.text;
 
+import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.message.Message;
 import io.landfall.format.record.BoundedBytes;
 import io.landfall.format.source.UnreadableFileException;
@@ -21,6 +22,9 @@ final class CharsetDetector {
     private static final long MOST_BYTES = 64L << 20;
     private static final int SAMPLE = 1 << 20;
     private static final int BLOCK = 64 << 10;
+
+    /** At least one in so many bytes of a table in UTF-16 is zero. */
+    private static final int ZERO_SHARE = 50;
 
     /** Shorter words may occur by chance. */
     private static final int PROVING_LETTERS = 3;
@@ -96,6 +100,61 @@ final class CharsetDetector {
         CyrillicCandidate best = CyrillicCandidate.readings(sample).get(0);
         boolean isUnicode = zeros[0] + zeros[1] > 0 || utf8.isValid(whole) || utf8.isMostlyUtf8();
         return !isUnicode && best.isPlausibleFromWindows() ? best.charset() : result(List.of());
+    }
+
+    /** See {@link TextCharset#candidates}. */
+    List<String> candidates(String declared, List<String> expectedWords) throws UnreadableFileException {
+        boolean isDeclared = !declared.equals(CsvDialect.FIND_CHARSET) && !TextCharset.isUtf16(declared);
+        if ((zeros[0] + zeros[1]) * ZERO_SHARE > seen) {
+            return List.of(
+                    zeros[0] > zeros[1] ? plausible(StandardCharsets.UTF_16BE) : plausible(StandardCharsets.UTF_16LE));
+        }
+        if (utf8.isValid(whole) || utf8.isMostlyUtf8()) {
+            return List.of(isDeclared && !utf8.isMostlyUtf8() ? declared : "UTF-8");
+        }
+        Collection<String> proven = proven(expectedWords);
+        List<CyrillicCandidate> readings = CyrillicCandidate.readings(sample);
+        CyrillicCandidate best = readings.get(0);
+        if (isDeclared && !Charset.forName(declared).equals(StandardCharsets.UTF_8)) {
+            String name = Charset.forName(declared).name();
+            boolean isRefuted = proven.isEmpty()
+                    ? CyrillicCandidate.CHARSETS.contains(name)
+                            && !best.charset().equals(name)
+                            && best.isCertain(readings.get(1))
+                    : !proven.contains(name)
+                            && expectedWords.stream()
+                                    .noneMatch(word -> word.chars().anyMatch(c -> c > 0x7F)
+                                            && occurs(word.getBytes(Charset.forName(name))));
+            if (!isRefuted) {
+                return List.of(declared);
+            }
+        }
+        WesternCandidate western = WesternCandidate.of(sample);
+        if (proven.size() == 1) {
+            return List.copyOf(proven);
+        }
+        if (western.isSymbolsOnly() || western.isCertain()) {
+            return List.of(western.charset());
+        }
+        List<String> possible = new ArrayList<>(readings.stream()
+                .filter(reading -> reading.isPossible(best))
+                .limit(2)
+                .map(CyrillicCandidate::charset)
+                .toList());
+        if (possible.size() != 1 || !best.hasWords()) {
+            possible.add(best.hasWords() ? possible.size() : 0, "windows-1252");
+        }
+        if (possible.equals(List.of("windows-1252"))) {
+            possible.add("windows-1251");
+        }
+        return possible;
+    }
+
+    private String plausible(Charset charset) throws UnreadableFileException {
+        if (!isPlausible(charset)) {
+            throw new UnreadableFileException("charset-unsure", Message.of("text.zero-bytes"));
+        }
+        return charset.name();
     }
 
     private String utf16() throws UnreadableFileException {

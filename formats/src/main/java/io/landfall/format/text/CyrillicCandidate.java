@@ -12,10 +12,10 @@ import java.util.Locale;
  * capitals in the middle of words.
  */
 final class CyrillicCandidate {
-    /** The charsets that are compared. Only the first two can be the result; the others are too rare. */
+    /** The charsets that are compared. Only the first three can be the result; the others are too rare. */
     static final List<String> CHARSETS = List.of("windows-1251", "KOI8-R", "IBM866", "ISO-8859-5", "x-MacCyrillic");
 
-    private static final List<String> ANSWERS = CHARSETS.subList(0, 2);
+    private static final List<String> ANSWERS = CHARSETS.subList(0, 3);
 
     /** Per thousand letters of Russian text, from а to я, then ё; rounded from the usual published tables. */
     private static final double[] FREQUENCY = {
@@ -122,6 +122,16 @@ final class CyrillicCandidate {
                 && strange * 200L <= letters
                 && score / letters >= WORST_AVERAGE
                 && score - next.score >= MARGIN;
+    }
+
+    /** Whether it reads as words, not as single letters. */
+    boolean hasWords() {
+        return letters >= MIN_WORD_LETTERS && score / letters >= WORST_AVERAGE;
+    }
+
+    /** Whether this can be a Russian text in a usual charset, beside the best candidate. */
+    boolean isPossible(CyrillicCandidate best) {
+        return ANSWERS.contains(charset) && letters > 0 && strange * 20L <= letters && best.score - score < MARGIN / 2;
     }
 
     /** Whether this reads as Russian words in windows-1251, however few. */

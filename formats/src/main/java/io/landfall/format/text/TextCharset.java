@@ -72,6 +72,24 @@ public final class TextCharset {
         return decoded.startsWith("\uFEFF") ? decoded.substring(1) : decoded;
     }
 
+    /**
+     * The charsets that a text can have, the likeliest first; one if it is certain. The declared one holds unless the first
+     * 64 MB contradict it.
+     *
+     * @throws UnreadableFileException if it is no text
+     */
+    public static List<String> candidates(String declared, InputStream text, List<String> expectedWords)
+            throws IOException {
+        byte[] head = text.readNBytes(MARK_BYTES);
+        if (hasMarkOfUtf8(head, head.length) || hasMarkOfUtf16(head, head.length)) {
+            return List.of(find(declared, new ByteArrayInputStream(head), expectedWords));
+        }
+        CharsetDetector detector = new CharsetDetector();
+        detector.add(head, head.length);
+        detector.addAll(text);
+        return detector.candidates(declared, expectedWords);
+    }
+
     private static boolean isUtf8(byte[] text) {
         Utf8Validator validator = new Utf8Validator();
         for (byte each : text) {

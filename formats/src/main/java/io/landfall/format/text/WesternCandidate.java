@@ -49,7 +49,7 @@ final class WesternCandidate {
                         : 0; // Czech words in windows-1250 start with this byte, French words never do
             } else if (SYMBOLS.indexOf(c) >= 0 && !(isAsciiLetter(i - 1) && isAsciiLetter(i + 1) && c != '’')) {
                 symbols++;
-            } else if ("²³".indexOf(c) < 0 || isLetter(i + 1)) {
+            } else if ("²³€£½¼¾".indexOf(c) < 0 || isLetter(i + 1)) {
                 others++;
             }
         }

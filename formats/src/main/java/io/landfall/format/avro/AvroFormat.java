@@ -1,6 +1,12 @@
-package io.landfall.job.arrival;
+package io.landfall.format.avro;
 
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Syntax;
+import io.landfall.format.container.Container;
+import io.landfall.format.record.Format;
+import io.landfall.format.record.RecordReader;
 import io.landfall.format.source.RandomAccessBytes;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -8,31 +14,36 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Checks whether Parquet and Avro files are complete. */
-final class ParquetAndAvroCompleteness {
+/** The object container of Apache Avro. */
+public final class AvroFormat implements Format {
     private static final int MARK = 4;
     private static final int SYNC = 16;
     private static final int AVRO_HEADER = 1 << 20;
     private static final int VARINT_BYTES = 10;
 
-    private ParquetAndAvroCompleteness() {}
+    @Override
+    public FileFormat id() {
+        return FileFormat.AVRO;
+    }
 
-    /** Checks for the magic bytes at both ends, and for a footer that fits between them. */
-    static Optional<Message> parquet(RandomAccessBytes file) throws IOException {
-        int shortest = 3 * MARK;
-        boolean plain = file.has(0, 'P', 'A', 'R', '1') && file.has(file.length() - MARK, 'P', 'A', 'R', '1');
-        boolean encrypted = file.has(0, 'P', 'A', 'R', 'E') && file.has(file.length() - MARK, 'P', 'A', 'R', 'E');
-        if (file.length() < shortest || !(plain || encrypted)) {
-            return Optional.of(Message.of("incomplete.parquet-marks"));
-        }
-        int footer = file.at(file.length() - 2 * MARK, MARK).getInt();
-        return footer > 0 && footer <= file.length() - shortest
-                ? Optional.empty()
-                : Optional.of(Message.of("incomplete.parquet-footer"));
+    @Override
+    public boolean recognises(Container container, String head) {
+        return head.startsWith("Obj\001");
+    }
+
+    @Override
+    public Optional<Message> missingEnd(Upload upload) throws IOException {
+        return upload.head().mayBecome('O', 'b', 'j', 1) ? avro(upload.bytes()) : Optional.empty();
+    }
+
+    @Override
+    public RecordReader open(DatasetContract contract, Container container, int entry, Syntax syntax)
+            throws IOException {
+        return new AvroReader(container.open(entry), contract, container.expansion());
     }
 
     /** Checks for the magic bytes at the start, and for the sync marker at the end, which closes every block. */
-    static Optional<Message> avro(RandomAccessBytes file) throws IOException {
+    private static Optional<Message> avro(RandomAccessBytes file) throws IOException {
         if (!file.has(0, 'O', 'b', 'j', 1)) {
             return Optional.of(Message.of("incomplete.avro-start"));
         }

@@ -1,9 +1,8 @@
-package io.landfall.engine.draft;
+package io.landfall.format.json;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.landfall.contract.message.Message;
-import io.landfall.format.json.JsonRecordDecoder;
 import io.landfall.format.record.RecordSink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,8 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Collects the names of all fields in JSON records. Those of nested objects are paths, such as {@code address.city}. */
-final class JsonFields implements RecordSink {
+public final class JsonFields implements RecordSink {
     private static final int DEEPEST = 5;
+    private static final int MAX_NAMES = 20_000;
 
     /** More names are the keys of a map, not fields. */
     private static final int MOST = 1_000;
@@ -25,7 +25,7 @@ final class JsonFields implements RecordSink {
     private final Map<String, Boolean> top = new LinkedHashMap<>();
 
     /** The names in the order in which they came. */
-    List<String> names() {
+    public List<String> names() {
         if (nested.size() > MOST) {
             return List.copyOf(top.keySet());
         }
@@ -57,7 +57,17 @@ final class JsonFields implements RecordSink {
 
     @Override
     public void end(byte[] raw, int offset, int length) {
-        try (JsonParser parser = JsonRecordDecoder.factory().createParser(raw, offset, length)) {
+        // The raw text of a row that has a key begins with that key.
+        int start = offset;
+        if (raw[start] == '"') {
+            do {
+                start += raw[start] == '\\' ? 2 : 1;
+            } while (raw[start] != '"');
+            while (raw[start] != '{') {
+                start++;
+            }
+        }
+        try (JsonParser parser = JsonRecordDecoder.factory().createParser(raw, start, offset + length - start)) {
             if (parser.nextToken() == JsonToken.START_OBJECT) {
                 object(parser, "", 1);
             }
@@ -70,13 +80,15 @@ final class JsonFields implements RecordSink {
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String name = path + parser.currentName();
             JsonToken value = parser.nextToken();
-            if (depth == 1) {
+            if (depth == 1 && top.size() < MAX_NAMES) {
                 top.put(name, true);
             }
             if (value == JsonToken.START_OBJECT && depth < DEEPEST && nested.size() <= MOST) {
                 object(parser, name + ".", depth + 1);
             } else {
-                nested.merge(name, value != JsonToken.VALUE_NULL, Boolean::logicalOr);
+                if (nested.size() <= MOST) {
+                    nested.merge(name, value != JsonToken.VALUE_NULL, Boolean::logicalOr);
+                }
                 parser.skipChildren();
             }
         }
@@ -84,6 +96,6 @@ final class JsonFields implements RecordSink {
 
     @Override
     public void malformed(long line, String rule, Message reason, byte[] raw, int offset, int length) {
-        // the trial of the draft reports it
+        // validation rejects it
     }
 }

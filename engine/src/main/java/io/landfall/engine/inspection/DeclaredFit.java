@@ -1,0 +1,172 @@
+package io.landfall.engine.inspection;
+
+import io.landfall.contract.dataset.CsvDialect.HeaderLayout;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.reading.Fields;
+import io.landfall.contract.reading.LeftOut;
+import io.landfall.contract.reading.Lines;
+import io.landfall.contract.reading.Syntax;
+import io.landfall.contract.reading.Table;
+import io.landfall.contract.reading.TableLayout;
+import io.landfall.engine.parsing.BatchPool;
+import io.landfall.engine.parsing.LocalRows;
+import io.landfall.engine.validation.RowScreen;
+import io.landfall.engine.validation.Validation;
+import io.landfall.format.csv.RecordRange;
+import io.landfall.format.source.Original;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The short way for a file that is written as declared: its rows pass the fast parsers once, and no layout is searched
+ * unless one of them raises a doubt.
+ */
+final class DeclaredFit {
+    /** Records of formats other than text that are looked at. Their names are all known by then. */
+    private static final long MAX_RECORDS = 500_000;
+
+    /** Compiling the rules costs more than checking a small file. */
+    private static final Queue<DeclaredFit> IDLE = new ArrayBlockingQueue<>(8);
+
+    private final DatasetContract contract;
+    private final String charset;
+    private final Validation validation = new Validation();
+    private final RowScreen screen;
+    private final BatchPool pool = new BatchPool();
+
+    private DeclaredFit(DatasetContract contract, String charset) {
+        this.contract = Previews.ofContentAlone(contract);
+        this.charset = charset;
+        this.screen = new RowScreen(contract, contract.csv().in(charset));
+    }
+
+    /** The inspection with its layout; empty if one must be searched. */
+    static Optional<Inspection> check(
+            DatasetContract contract, Original original, DeclaredContent content, Inspection declared)
+            throws IOException {
+        Optional<Table> table =
+                declared.entries().size() > 1 || !contract.reading().open().isEmpty()
+                        ? Optional.empty()
+                        : contract.format() == FileFormat.CSV
+                                ? text(contract, content, declared)
+                                : records(contract, content, declared);
+        if (table.isEmpty()) {
+            return Optional.empty();
+        }
+        Inspection laidOut = new Inspection(
+                declared.charset(),
+                declared.header(),
+                declared.entries(),
+                declared.ranges(),
+                declared.notes(),
+                List.of(),
+                Optional.of(new TableLayout(contract.format(), declared.charset(), List.of(table.get()), Map.of())),
+                Map.of());
+        LandedFile file = Previews.anonymous(original, laidOut);
+        DeclaredFit fit = IDLE.poll();
+        if (fit == null
+                || !fit.contract.sha256().equals(contract.sha256())
+                || !fit.charset.equals(file.textCharset())) {
+            fit = new DeclaredFit(contract, file.textCharset());
+        }
+        try {
+            return fit.holds(file, original) ? Optional.of(laidOut) : Optional.empty();
+        } catch (UnreadableFileException e) {
+            return Optional.empty(); // without its DOS end mark, a text is shorter than declared
+        } finally {
+            if (original.length() < SampledText.BLOCK) {
+                IDLE.offer(fit);
+            }
+        }
+    }
+
+    private boolean holds(LandedFile file, Original original) throws IOException {
+        RecordRange last = file.ranges().get(file.ranges().size() - 1);
+        boolean isText = contract.format() == FileFormat.CSV;
+        // A header in ASCII does not prove a charset of one byte a character.
+        boolean isCharsetProven = !isText
+                || charset.equalsIgnoreCase("UTF-8")
+                || file.header().stream().anyMatch(name -> name.chars().anyMatch(c -> c > 0x7F));
+        boolean[] holds = {true};
+        screen.begin(last.firstRow() + last.rows() - 1);
+        LocalRows.readWhile(file, contract, original, pool, batch -> {
+            holds[0] = (isCharsetProven || batch.isAscii()) && screen.isPlain(batch, validation.validate(batch));
+            return holds[0] && (isText || batch.firstRow() < MAX_RECORDS);
+        });
+        return holds[0];
+    }
+
+    private static Optional<Table> text(DatasetContract contract, DeclaredContent content, Inspection declared) {
+        HeaderLayout header = contract.csv().header();
+        int[] columnOfField = Header.columnOfField(declared.header(), contract);
+        long matched = IntStream.of(columnOfField).filter(column -> column >= 0).count();
+        boolean isComplete = matched
+                == contract.columns().stream()
+                        .filter(column -> column.fromName().isEmpty())
+                        .count();
+        boolean isAllKnown = matched == columnOfField.length;
+        boolean fits = contract.reading().mode() == Mode.ASK
+                ? isComplete
+                        && isAllKnown
+                        && header.skipLines() == 0
+                        && (!header.present() || contract.columns().stream().allMatch(column -> column.position() == 0))
+                : isComplete || isAllKnown;
+        int headerRows = header.present() ? 1 : 0;
+        long body = header.skipLines() + 1L + headerRows;
+        if (!fits
+                || header.unitsLine()
+                || contract.csv().trailer().isPresent()
+                || declared.ranges().get(0).firstLine() != body) {
+            return Optional.empty();
+        }
+        LeftOut titles = new LeftOut(
+                LeftOut.Kind.TITLE,
+                header.skipLines(),
+                LongStream.rangeClosed(1, Math.min(header.skipLines(), LeftOut.MAX_NAMED))
+                        .boxed()
+                        .toList());
+        Lines lines = new Lines(
+                header.present() ? body - 1 : 0,
+                headerRows,
+                body,
+                "",
+                Stream.of(titles, content.blankLines())
+                        .filter(each -> each.count() > 0)
+                        .toList());
+        return Optional.of(table(declared, Syntax.of(contract.csv()), lines, columnOfField));
+    }
+
+    private static Optional<Table> records(DatasetContract contract, DeclaredContent content, Inspection declared) {
+        boolean mayHideNames = contract.reading().mode() == Mode.ASK
+                && declared.ranges().get(0).rows() > 0
+                && declared.header().stream().anyMatch(name -> name.contains("."));
+        return content.hasOtherNames() || mayHideNames
+                ? Optional.empty()
+                : Optional.of(table(
+                        declared,
+                        Syntax.ofRecords(contract.place().orElse("")),
+                        Lines.NONE,
+                        IntStream.range(0, declared.header().size()).toArray()));
+    }
+
+    private static Table table(Inspection declared, Syntax syntax, Lines lines, int[] columnOfField) {
+        return new Table(
+                declared.entries().get(0).number(),
+                syntax,
+                lines,
+                Fields.of(columnOfField),
+                Map.of(),
+                Optional.empty(),
+                false);
+    }
+}

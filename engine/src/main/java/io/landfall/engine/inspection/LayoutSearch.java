@@ -1,0 +1,122 @@
+package io.landfall.engine.inspection;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Table;
+import io.landfall.engine.layout.Decisions;
+import io.landfall.engine.layout.TableFinder;
+import io.landfall.engine.validation.WrittenColumn;
+import io.landfall.format.Formats;
+import io.landfall.format.container.Container;
+import io.landfall.format.csv.RecordScanner;
+import io.landfall.format.csv.TextSource;
+import io.landfall.format.record.RecordGrid;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the layout of each entry of a file, from all of its rows. */
+final class LayoutSearch {
+    /** Reasons for which an entry of a zip is no table of the dataset, rather than a damaged one. */
+    private static final Set<String> SIDE_FILES =
+            Set.of("missing-columns", "no-table", "nested", "unsupported", "charset-unsure", "empty");
+
+    private final DatasetContract contract;
+    private final Container container;
+    private final long rangeBytes;
+    private final Decisions decisions;
+    private final TableRanges tables = new TableRanges();
+    private final Map<String, String> parameters = new HashMap<>();
+    private boolean explainsBetter = true;
+
+    LayoutSearch(DatasetContract contract, Container container, long rangeBytes, Decisions decisions) {
+        this.contract = contract;
+        this.container = container;
+        this.rangeBytes = rangeBytes;
+        this.decisions = decisions;
+    }
+
+    static TableFinder finder(DatasetContract contract, Decisions decisions) {
+        return new TableFinder(
+                new TableFinder.Terms(contract, decisions, column -> WrittenColumn.declared(contract, column)));
+    }
+
+    /** False if the file was only tried as text because it is of no other format. */
+    boolean explainsBetter() {
+        return explainsBetter;
+    }
+
+    Inspection inspect(List<Container.Entry> data) throws IOException {
+        TableFinder finder = finder(contract, decisions);
+        List<Container.Entry> unread = new ArrayList<>(data);
+        Optional<UnreadableFileException> refusal = Optional.empty();
+        for (Container.Entry entry : decisions.neverWaits() ? data : ZipContent.likelyTables(data)) {
+            try {
+                add(entry, finder);
+                unread.remove(entry);
+            } catch (UnreadableFileException e) {
+                if (!SIDE_FILES.contains(e.reason())
+                        || e.coded().code().equals("file.missing-columns")
+                        || decisions.neverWaits()) {
+                    throw e;
+                }
+                refusal = refusal.or(() -> Optional.of(e));
+            }
+        }
+        if (unread.size() == data.size()) {
+            throw refusal.orElseThrow();
+        }
+        if (!unread.isEmpty()) {
+            decisions.note(Message.of("reading.side-files")
+                    .with(
+                            "files",
+                            Decisions.listed(
+                                    unread.stream().map(Container.Entry::name).toList())));
+        }
+        return tables.inspection(decisions.used(), decisions.notes(), parameters);
+    }
+
+    private void add(Container.Entry entry, TableFinder finder) throws IOException {
+        explainsBetter = contract.format() != FileFormat.XLSX;
+        FileFormat recognised = Formats.recognise(container, entry.number());
+        Optional<RecordSource> records = RecordSource.find(container, entry.number(), recognised, contract, decisions);
+        FileFormat format = records.map(RecordSource::format).orElse(FileFormat.CSV);
+        explainsBetter = records.isPresent() || contract.format() == FileFormat.CSV;
+        if (records.isPresent()) {
+            Table table = finder.ofRecords(
+                    entry.number(),
+                    records.get().syntax(),
+                    records.get().names(),
+                    records.get().hasSchema(),
+                    layout -> new RecordGrid(() -> Formats.open(contract, container, format, layout)));
+            tables.addRecords(contract, container, format, table);
+        } else {
+            TableFinder.Matched matched = finder.match(() -> container.open(entry.number()));
+            explainsBetter = true;
+            TextSource text = matched.head().text();
+            long body = matched.head().frame().bodyLine();
+            boolean seekable = container.kind() == Container.Kind.PLAIN && text.isUnchanged();
+            RecordScanner scanner = TableRanges.scanned(text, body, seekable ? rangeBytes : Long.MAX_VALUE);
+            RecordScanner.Scanned scanned = scanner.finish();
+            tables.addText(
+                    entry.name(),
+                    text,
+                    finder.ofText(entry.number(), matched, text.grid(body), scanner.blankLines(), false),
+                    matched.head().frame().names(),
+                    scanned,
+                    seekable);
+            matched.parameters().forEach(parameters::putIfAbsent);
+        }
+        if (format != contract.format()) {
+            decisions.note(Message.of("reading.differs")
+                    .with("found", format.title())
+                    .with("declared", contract.format().title()));
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.landfall.engine.inspection;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.FileRules;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.engine.layout.Decisions;
+import io.landfall.engine.parsing.BatchPool;
+import io.landfall.engine.parsing.LocalRows;
+import io.landfall.engine.storage.SampleRows;
+import io.landfall.engine.validation.Validation;
+import io.landfall.format.csv.RecordRange;
+import io.landfall.format.source.Original;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Gives each answer to a question the first rows that it would store. */
+final class Previews {
+    private static final int ROWS = 3;
+    private static final int MAX_COLUMNS = 6;
+
+    /** An arrival that puts two-digit years from {@link WrittenTime#ANY_FIRST_YEAR} on. */
+    private static final Instant ANY_ARRIVAL = Instant.parse("2049-01-01T00:00:00Z");
+
+    private static final FileRef ANY_FILE = new FileRef(Layout.NO_DATASET, "0".repeat(16), 1, "");
+
+    private Previews() {}
+
+    static Question added(Question question, DatasetContract contract, Original original, Map<String, String> answers)
+            throws IOException {
+        if (original.length() > ScanInPassing.LARGE_BYTES) {
+            return question; // each preview would read the whole file
+        }
+        List<Column> columns = contract.columns();
+        Object asked = question.text().values().getOrDefault("column", "");
+        List<Integer> shown = IntStream.range(0, columns.size())
+                .filter(index -> columns.get(index).fromName().isEmpty())
+                .boxed()
+                .sorted(Comparator.comparing(
+                        index -> !columns.get(index).source().equals(asked)))
+                .limit(MAX_COLUMNS)
+                .sorted()
+                .toList();
+        List<Choice> choices = new ArrayList<>();
+        for (Choice choice : question.choices()) {
+            Map<String, String> assumed = new HashMap<>(answers);
+            assumed.put(question.id(), choice.value());
+            List<List<String>> rows = rows(contract, original, assumed).stream()
+                    .limit(ROWS)
+                    .map(row -> shown.stream().map(row::get).toList())
+                    .toList();
+            choices.add(
+                    rows.isEmpty()
+                            ? choice
+                            : new Choice(
+                                    choice.value(),
+                                    choice.label(),
+                                    shown.stream()
+                                            .map(index -> columns.get(index).source())
+                                            .toList(),
+                                    rows));
+        }
+        return new Question(question.kind(), question.subject(), question.scope(), question.text(), choices);
+    }
+
+    private static List<List<String>> rows(DatasetContract contract, Original original, Map<String, String> answers)
+            throws IOException {
+        SampleRows sample = new SampleRows(contract);
+        try {
+            LandedFile file = anonymous(
+                    original,
+                    new InspectContent(contract, Long.MAX_VALUE, answers).inspect(original, Decisions.Asker.ASSUME));
+            LocalRows.readWhile(file, ofContentAlone(contract), original, new BatchPool(), batch -> {
+                sample.add(new Validation().validate(batch));
+                return false;
+            });
+            return sample.result().rows();
+        } catch (UnreadableFileException e) {
+            return List.of(); // this answer stores nothing
+        }
+    }
+
+    /** A file of which only the content is known, with its first entry as the only range. */
+    static LandedFile anonymous(Original original, Inspection found) {
+        LandedFile.Entry entry = found.entries().get(0);
+        RecordRange firstEntry = new RecordRange(
+                0,
+                0,
+                entry.start(),
+                entry.end(),
+                1,
+                found.ranges().get(0).firstLine(),
+                found.ranges().stream()
+                        .filter(range -> range.entry() == 0)
+                        .mapToLong(RecordRange::rows)
+                        .sum());
+        return new LandedFile(
+                ANY_FILE,
+                original.length(),
+                ANY_ARRIVAL,
+                ANY_ARRIVAL,
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                found.charset(),
+                found.header(),
+                found.entries(),
+                List.of(firstEntry),
+                List.of(),
+                List.of(),
+                Map.of(),
+                List.of(),
+                found.layout());
+    }
+
+    /** The contract for such a file: without keys, and without values from the file's name. */
+    static DatasetContract ofContentAlone(DatasetContract contract) {
+        List<Column> columns = contract.columns().stream()
+                .map(column ->
+                        column.fromName().isEmpty() ? column : Column.of(column.name(), column.source(), column.type()))
+                .toList();
+        return new DatasetContract(
+                contract.dataset(),
+                contract.title(),
+                contract.version(),
+                contract.sha256(),
+                contract.arrival(),
+                contract.format(),
+                contract.place(),
+                contract.csv(),
+                columns,
+                FileRules.NONE,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                contract.reading());
+    }
+}

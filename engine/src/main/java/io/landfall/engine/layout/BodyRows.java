@@ -1,0 +1,234 @@
+package io.landfall.engine.layout;
+
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.LeftOut.Kind;
+import io.landfall.contract.reading.Total;
+import io.landfall.engine.value.TotalLabel;
+import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Sorts the records below the header into rows and lines that are left out. A loose line is judged by what follows it. */
+final class BodyRows {
+    /** More loose lines in a row are data. */
+    private static final int MAX_PENDING = 200;
+
+    private final Frame frame;
+    private final RowShape shape;
+    private final Totals totals;
+    private final boolean hasTotals;
+    private final LineAccount account = new LineAccount();
+    private final List<Loose> pending = new ArrayList<>();
+    private final Set<List<String>> repeatable = new HashSet<>();
+    private final Set<String> firstWords = new HashSet<>();
+    private long rows;
+    private long gaps;
+    private boolean hasHeadings;
+    private boolean afterRule;
+    private boolean afterTotal;
+    private Optional<Row> previous = Optional.empty();
+    private Optional<Row> total = Optional.empty();
+    private Optional<Row> leadingTotal = Optional.empty();
+
+    private record Loose(Row row, boolean isApart) {}
+
+    /** What is left out of a body. */
+    record Sorted(LineAccount account, Optional<Total> total) {}
+
+    private BodyRows(Frame frame, RowShape shape, Totals totals, boolean hasTotals) {
+        this.frame = frame;
+        this.shape = shape;
+        this.totals = totals;
+        this.hasTotals = hasTotals;
+        Stream.of(frame.titles(), frame.header(), frame.units())
+                .flatMap(List::stream)
+                .filter(row -> row.filled() > 0
+                        && !(shape.hasValue(row) && frame.titles().contains(row)))
+                .forEach(row -> {
+                    repeatable.add(keys(row));
+                    row.texts().forEach(text -> firstWords.add(text.toLowerCase(Locale.ROOT)));
+                });
+    }
+
+    static Sorted sort(Grid body, Frame frame, RowShape shape, Decisions decisions, boolean sampled)
+            throws IOException {
+        boolean[] hasTotals = {false};
+        body.read(row -> {
+            hasTotals[0] = Totals.isCandidate(row, shape);
+            return !hasTotals[0];
+        });
+        BodyRows rows = new BodyRows(frame, shape, new Totals(shape, frame.names(), decisions, sampled), hasTotals[0]);
+        body.read(row -> {
+            rows.take(row);
+            rows.previous = Optional.of(row);
+            return true;
+        });
+        return rows.finish();
+    }
+
+    private static List<String> keys(Row row) {
+        return row.cells().subList(0, row.extent()).stream().map(HeaderKey::of).toList();
+    }
+
+    private void take(Row row) throws UnreadableFileException {
+        boolean isBlank = row.extent() == 0;
+        if (isBlank && (row.misquoted() || (shape.width() == 1 && row.cells().equals(List.of(""))))) {
+            data(row);
+        } else if (isBlank || (Remarks.isSeparator(row) && (shape.width() > 1 || rows == 0))) {
+            account.skip(row, isBlank ? Kind.BLANK : Kind.SEPARATOR);
+            afterRule = true;
+        } else if (isRepeatedHeader(row)) {
+            settleAsFooter();
+            account.skip(row, Kind.REPEATED_HEADER);
+            totals.mark();
+        } else if (isBelowTotal(row)) {
+            loose(row);
+        } else if (hasTotals && totals.take(row)) {
+            total(row);
+        } else if (Remarks.isLoose(row, shape) && pending.size() < MAX_PENDING) {
+            loose(row);
+        } else {
+            data(row);
+        }
+    }
+
+    private boolean isRepeatedHeader(Row row) throws UnreadableFileException {
+        if (!firstWords.contains(row.text(row.extent() - 1).toLowerCase(Locale.ROOT))
+                || (shape.width() == 1 && !shape.hasTypes())) {
+            return false;
+        }
+        List<String> keys = keys(row);
+        if (!repeatable.contains(keys)
+                && shape.fit(row).isWords()
+                && frame.header().size() == 1
+                && Set.copyOf(keys).equals(Set.copyOf(keys(frame.header().get(0))))) {
+            throw new UnreadableFileException(
+                    "columns-change", Message.of("reading.columns-change").with("line", row.line()));
+        }
+        return repeatable.contains(keys);
+    }
+
+    /** Such as the tax that an invoice names below its total. */
+    private boolean isBelowTotal(Row row) {
+        return afterTotal
+                && pending.size() < MAX_PENDING
+                && shape.identifying().size() > 1
+                && row.filled() == 2
+                && shape.used() > 3
+                && row.texts().stream().allMatch(text -> TotalLabel.of(text) == TotalLabel.NONE);
+    }
+
+    private void loose(Row row) {
+        boolean isGap =
+                previous.filter(before -> Frame.lineAfter(before) < row.line()).isPresent() && 2 * gaps <= rows;
+        pending.add(new Loose(row, afterRule || afterTotal || isGap));
+        afterRule = false;
+    }
+
+    private void total(Row row) throws UnreadableFileException {
+        settleBeforeData();
+        demoteTotal();
+        if (rows == 0) {
+            leadingTotal = Optional.of(row);
+        } else {
+            total = Optional.of(row);
+            afterTotal = true;
+        }
+    }
+
+    /** A total that rows or another total follow is a subtotal. */
+    private void demoteTotal() throws UnreadableFileException {
+        if (total.isPresent()) {
+            account.skip(total.get(), Kind.SUBTOTAL);
+            total = Optional.empty();
+        }
+    }
+
+    private void data(Row row) throws UnreadableFileException {
+        settleBeforeData();
+        demoteTotal();
+        gaps += previous.isPresent() && previous.get().line() + 1 < row.line() ? 1 : 0;
+        afterRule = false;
+        afterTotal = false;
+        add(row);
+    }
+
+    private void add(Row row) {
+        rows++;
+        if (hasTotals) {
+            totals.add(row);
+        }
+    }
+
+    private void settleBeforeData() throws UnreadableFileException {
+        for (Loose loose : pending) {
+            Row row = loose.row();
+            if (isHeading(loose)) {
+                hasHeadings = true;
+                account.skip(row, Kind.GROUP_HEADING);
+                totals.mark();
+            } else if (row.text(0).startsWith("#") && row.size() < shape.width()) {
+                account.skip(row, Kind.FOOTER);
+            } else {
+                add(row);
+            }
+        }
+        pending.clear();
+    }
+
+    /** Groups begin directly below the header, or after a gap. A lone word among the rows may be a damaged row. */
+    private boolean isHeading(Loose loose) {
+        Row row = loose.row();
+        if (row.filled() > 1 || pending.size() > 3 || row.texts().get(0).chars().noneMatch(Character::isLetter)) {
+            return false;
+        }
+        if (hasHeadings) {
+            return true;
+        }
+        if (!Remarks.couldBeData(row, shape)) {
+            return rows == 0 || loose.isApart();
+        }
+        long lone = frame.below().stream().filter(other -> other.filled() == 1).count();
+        long complete = frame.below().stream()
+                .filter(other -> other.filled() >= shape.used() - 1)
+                .count();
+        return rows == 0
+                && shape.hasTypes()
+                && shape.used() > 2
+                && lone > 1
+                && complete >= 2 * lone
+                && 10 * (lone + complete) >= 7L * frame.below().size();
+    }
+
+    private void settleAsFooter() throws UnreadableFileException {
+        boolean begun = afterTotal;
+        for (Loose loose : pending) {
+            begun |= Remarks.beginsFooter(loose.row(), shape, loose.isApart());
+            if (begun) {
+                account.skip(loose.row(), Kind.FOOTER);
+            } else {
+                add(loose.row());
+            }
+        }
+        pending.clear();
+    }
+
+    private Sorted finish() throws UnreadableFileException {
+        settleAsFooter();
+        if (total.isPresent()) {
+            account.skip(total.get(), Kind.TOTAL);
+        }
+        if (totals.finish().isEmpty() && leadingTotal.isPresent()) {
+            account.skip(leadingTotal.get(), Kind.TOTAL);
+        }
+        return new Sorted(account, totals.last());
+    }
+}

@@ -1,0 +1,144 @@
+package io.landfall.engine.layout;
+
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.contract.text.UntrustedText;
+import io.landfall.engine.hdfs.Hashes;
+import io.landfall.format.source.UnreadableFileException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Decides what a file leaves open, and collects what people should know about the file. */
+public final class Decisions {
+    private static final int MAX_SHOWN = 60;
+    private static final int MAX_LISTED = 20;
+
+    private final Map<String, String> answers;
+    private final Asker asker;
+    private final Map<String, String> used = new TreeMap<>();
+    private final Set<Message> notes = new LinkedHashSet<>();
+    private boolean sealedByRelease1;
+
+    /** Handles a question that has no answer yet. */
+    public interface Asker {
+        /** Lets the file wait. */
+        Asker WAIT = question -> {
+            throw new UnreadableFileException(question);
+        };
+
+        /** Takes the likeliest answer. */
+        Asker ASSUME = question -> question.choices().get(0).value();
+
+        /** Returns the value of a choice. */
+        String ask(Question question) throws UnreadableFileException;
+    }
+
+    /** Starts with answers by the ids of their questions. */
+    public Decisions(Map<String, String> answers, Asker asker) {
+        this.answers = Map.copyOf(answers);
+        this.asker = asker;
+    }
+
+    /** Release 1.0 sealed such a file, so it gets warnings in place of questions. */
+    public void neverWait() {
+        sealedByRelease1 = true;
+    }
+
+    /** Whether {@link #neverWait} was called. */
+    public boolean neverWaits() {
+        return sealedByRelease1;
+    }
+
+    /** Like {@link #decide(Question, String)}, with the first choice for a file that never waits. */
+    String decide(Question question) throws UnreadableFileException {
+        return decide(question, question.choices().get(0).value());
+    }
+
+    /**
+     * The value of one of the choices.
+     *
+     * @param unasked the value for a file that never waits
+     * @throws UnreadableFileException with the question, or if the answer refuses the file
+     */
+    String decide(Question question, String unasked) throws UnreadableFileException {
+        Optional<Choice> given = choice(question, answers.getOrDefault(question.id(), ""));
+        if (given.isEmpty() && sealedByRelease1) {
+            note(Message.of("reading.assumed")
+                    .with("question", question.text())
+                    .with("answer", choice(question, unasked).orElseThrow().label()));
+            return unasked;
+        }
+        if (given.isEmpty()) {
+            return asker.ask(question);
+        }
+        Message answered = Message.of("reading.answered")
+                .with("question", question.text())
+                .with("answer", given.get().label());
+        if (given.get().value().equals(Question.REFUSE)) {
+            throw new UnreadableFileException("refused", answered);
+        }
+        used.put(question.id(), given.get().value());
+        note(answered);
+        return given.get().value();
+    }
+
+    private static Optional<Choice> choice(Question question, String value) {
+        return question.choices().stream()
+                .filter(choice -> choice.value().equals(value))
+                .findFirst();
+    }
+
+    /** Whether someone has answered a question. */
+    boolean isAnswered(Question question) {
+        return answers.containsKey(question.id());
+    }
+
+    /** Adds a note, unless it is there. */
+    public void note(Message note) {
+        notes.add(note);
+    }
+
+    /** The notes in their order. */
+    public List<Message> notes() {
+        return List.copyOf(notes);
+    }
+
+    /** The answers that decided something. */
+    public Map<String, String> used() {
+        return Map.copyOf(used);
+    }
+
+    /** The choice that no row shall count. */
+    static Choice refusal() {
+        return new Choice(Question.REFUSE, Message.of("question.refuse"));
+    }
+
+    /** A {@link Question#scope()}. */
+    static String scope(Collection<String> texts) {
+        return Hashes.sha256(String.join("\n", texts).getBytes(StandardCharsets.UTF_8))
+                .substring(0, 12);
+    }
+
+    /** External text for a message. */
+    static String shown(String text) {
+        return UntrustedText.line(text, MAX_SHOWN);
+    }
+
+    /** External texts for a message. */
+    public static Message listed(List<String> texts) {
+        return Phrases.some(
+                texts.stream()
+                        .limit(MAX_LISTED)
+                        .map(text -> "'" + shown(text) + "'")
+                        .toList(),
+                texts.size());
+    }
+}

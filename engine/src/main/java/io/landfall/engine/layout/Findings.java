@@ -1,0 +1,117 @@
+package io.landfall.engine.layout;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.contract.reading.Table;
+import io.landfall.contract.reading.TableLayout;
+import io.landfall.contract.reading.Total;
+import io.landfall.format.source.UnreadableFileException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * What processing saw in a file of which the finder had only head and tail.
+ *
+ * @param sums of the fields that the file's total has, by their numbers from 0
+ * @param doubt the first line that contradicts the layout
+ */
+public record Findings(Map<Integer, ColumnSum> sums, Optional<Doubt> doubt) {
+    /** Nothing. */
+    public static final Findings NONE = new Findings(Map.of(), Optional.empty());
+
+    private static final String WHOLE = "whole";
+
+    /** A line that may be no row, or is written in another way. */
+    public record Doubt(long line, String text) {}
+
+    /** Copies the map. */
+    public Findings {
+        sums = Map.copyOf(sums);
+    }
+
+    /** Whether answers call for a look at every row of a large file. */
+    public static boolean needsWholeFile(Map<String, String> answers) {
+        return WHOLE.equals(answers.get(question(new Doubt(0, "")).id()))
+                || answers.keySet().stream().anyMatch(id -> id.startsWith(Question.Kind.TOTAL.topic("") + ":"));
+    }
+
+    /** With those of later rows. */
+    public Findings plus(Findings later) {
+        Map<Integer, ColumnSum> both = new HashMap<>(sums);
+        later.sums.forEach((field, sum) -> both.merge(field, sum, ColumnSum::plus));
+        return new Findings(both, doubt.or(later::doubt));
+    }
+
+    /**
+     * Completes the layout when all rows are read.
+     *
+     * @param notes receives what people should know
+     * @throws UnreadableFileException with a question
+     */
+    public TableLayout judge(TableLayout layout, List<String> header, DatasetContract contract, Consumer<Message> notes)
+            throws UnreadableFileException {
+        Table table = layout.tables().get(0);
+        if (!table.sampled()) {
+            return layout;
+        }
+        Decisions decisions = new Decisions(layout.answers(), Decisions.Asker.WAIT);
+        if (contract.reading().mode() != Mode.ASK) {
+            decisions.neverWait();
+        }
+        if (doubt.isPresent()) {
+            decisions.decide(question(doubt.get()), "as-is");
+        }
+        if (table.total().isPresent()) {
+            Total total = table.total().get();
+            SortedMap<Integer, String> cells = new TreeMap<>();
+            total.values().forEach((field, text) -> cells.put(Integer.valueOf(field), text));
+            TotalCheck check = TotalCheck.of(cells, field -> sums.getOrDefault(field, ColumnSum.NONE));
+            int wrong = check.wrong();
+            if (wrong >= 0) {
+                decisions.decide(Totals.question(
+                        total.line(),
+                        total.label(),
+                        header.get(wrong),
+                        cells.getOrDefault(wrong, ""),
+                        sums.getOrDefault(wrong, ColumnSum.NONE)));
+            }
+            Total checked = new Total(total.line(), total.label(), Map.of(), check.verdict());
+            decisions.note(inWords(checked));
+            table = table.withTotal(checked);
+        }
+        decisions.notes().forEach(notes);
+        return layout.withTables(List.of(table));
+    }
+
+    private static Question question(Doubt doubt) {
+        return new Question(
+                Question.Kind.UNSEEN_ROWS,
+                "",
+                "large",
+                Message.of("question.unseen").with("line", doubt.line()).with("text", Decisions.shown(doubt.text())),
+                List.of(
+                        new Choice(WHOLE, Message.of("question.unseen.whole")),
+                        new Choice("as-is", Message.of("question.unseen.as-is"))));
+    }
+
+    static Message inWords(Total total) {
+        return Message.of("reading.total")
+                .with("line", total.line())
+                .with("label", total.label())
+                .with(
+                        "verdict",
+                        switch (total.verdict()) {
+                            case AGREES -> Message.of("reading.total.agrees");
+                            case DISAGREES -> Message.of("reading.total.disagrees");
+                            case UNCHECKED -> Message.of("reading.total.unchecked");
+                        });
+    }
+}

@@ -1,0 +1,224 @@
+package io.landfall.engine.layout;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Fields;
+import io.landfall.contract.reading.LeftOut;
+import io.landfall.contract.reading.Lines;
+import io.landfall.contract.reading.Syntax;
+import io.landfall.contract.reading.Table;
+import io.landfall.engine.value.TotalLabel;
+import io.landfall.format.csv.TextSource;
+import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Finds the layout of a table below its head: columns, lines that are no rows, and spellings, in this order. */
+public final class TableFinder {
+    private final Terms terms;
+    private final DatasetContract contract;
+    private final Decisions decisions;
+    private final ColumnNames names;
+
+    /**
+     * What a layout depends on, beside the file.
+     *
+     * @param declared whether a text is a value of a column, or a missing one, as the contract declares it
+     */
+    public record Terms(DatasetContract contract, Decisions decisions, Function<Column, Predicate<String>> declared) {}
+
+    /** A text whose columns are known. */
+    public static final class Matched {
+        private final TextHead head;
+        private final int[] columnOfField;
+
+        private Matched(TextHead head, int[] columnOfField) {
+            this.head = head;
+            this.columnOfField = columnOfField;
+        }
+
+        /** Its head, with the rows of units. */
+        public TextHead head() {
+            return head;
+        }
+
+        /** What its title lines say. */
+        public Map<String, String> parameters() {
+            return TitleParameters.of(head.frame().titles());
+        }
+    }
+
+    /** Finds the tables of one file. */
+    public TableFinder(Terms terms) {
+        this.terms = terms;
+        this.contract = terms.contract();
+        this.decisions = terms.decisions();
+        this.names = new ColumnNames(contract);
+    }
+
+    /** The rows of data below a frame that was found without a contract. */
+    public static Grid rows(Grid body, Frame frame) throws IOException {
+        return without(
+                body,
+                BodyRows.sort(body, frame, frame.shape(), new Decisions(Map.of(), Decisions.Asker.ASSUME), false)
+                        .account()
+                        .lines(frame));
+    }
+
+    private static Grid without(Grid body, Lines lines) {
+        SkippedLines skipped = new SkippedLines(lines.skipped());
+        return taker -> body.read(row -> skipped.contains(row.line()) || taker.take(row));
+    }
+
+    /** Finds the head of a text and its columns. The first bytes are enough. */
+    public Matched match(TextSource.Bytes bytes) throws IOException {
+        TextHead head = DeclaredHead.find(bytes, contract, decisions);
+        Frame frame = head.frame();
+        int[] columnOfField =
+                names.matchWithPositions(frame.names(), decisions.neverWaits() || isInPlace(frame.names()));
+        if (!frame.header().isEmpty()
+                && frame.units().isEmpty()
+                && !frame.below().isEmpty()) {
+            RowShape shape = frame.shape().declared(columnOfField, contract.columns());
+            boolean isDeclared = contract.csv().header().unitsLine()
+                    && (decisions.neverWaits()
+                            || shape.fit(frame.below().get(0)).isWords());
+            frame = frame.withUnits(Math.max(UnitRows.count(frame.below(), shape), isDeclared ? 1 : 0));
+        }
+        new ColumnMatch(contract, names, frame, columnOfField, decisions).settle(true);
+        return new Matched(new TextHead(head.text(), frame, head.firstLine(), head.asDeclared()), columnOfField);
+    }
+
+    /** Whether each column with a position has its header there. */
+    private boolean isInPlace(List<String> header) {
+        return contract.columns().stream()
+                .allMatch(column -> column.position() == 0
+                        || (column.position() <= header.size()
+                                && HeaderKey.of(header.get(column.position() - 1))
+                                        .equals(HeaderKey.of(column.source()))));
+    }
+
+    /**
+     * The layout of a text.
+     *
+     * @param body its records below the header, or only the first and last ones if it is sampled
+     * @param blank its empty lines below the header
+     */
+    public Table ofText(int entry, Matched matched, Grid body, LeftOut blank, boolean sampled) throws IOException {
+        TextHead head = matched.head;
+        Frame frame = head.frame();
+        RowShape shape = frame.shape().declared(matched.columnOfField, contract.columns());
+        Row[] trailer = {new Row(0, List.of())};
+        Grid records = contract.csv().trailer().isEmpty() ? body : withoutLast(body, trailer);
+        BodyRows.Sorted sorted = BodyRows.sort(records, frame, shape, decisions, sampled);
+        sorted.account().above(frame, head.firstLine());
+        sorted.account().add(blank);
+        if (trailer[0].line() > 0) {
+            sorted.account().add(new LeftOut(LeftOut.Kind.FOOTER, 1, List.of(trailer[0].line())));
+            noteTrailer(trailer[0], shape);
+        }
+        sorted.account().notes(declaredLines(frame)).forEach(decisions::note);
+        sorted.total().filter(any -> !sampled).map(Findings::inWords).ifPresent(decisions::note);
+        Lines lines = sorted.account().lines(frame);
+        RowLengths lengths = new RowLengths(frame, shape, matched.columnOfField, contract.columns());
+        Spellings spellings = new Spellings(terms, matched.columnOfField, frame.scope(), head.asDeclared());
+        without(records, lines).read(row -> {
+            lengths.add(row);
+            if (!row.misquoted()
+                    && row.extent() <= shape.width()
+                    && (row.size() >= shape.width() || shape.fit(row).bad() == 0)) {
+                spellings.add(row);
+            }
+            return true;
+        });
+        char delimiter = head.text().syntax().delimiter();
+        return new Table(
+                entry,
+                head.text().syntax(),
+                lines,
+                lengths.fields(matched.columnOfField, decisions),
+                spellings.decide(
+                        delimiter == ',' || (delimiter != ';' && contract.csv().decimalSeparator() == '.')),
+                sorted.total(),
+                sampled);
+    }
+
+    private static Grid withoutLast(Grid body, Row[] last) {
+        return taker -> {
+            last[0] = new Row(0, List.of());
+            body.read(row -> {
+                Row before = last[0];
+                last[0] = row;
+                return before.line() == 0 || taker.take(before);
+            });
+        };
+    }
+
+    /** A declared trailer is never a row, but a draft of release 1.0 may have taken a customer's name for one. */
+    private void noteTrailer(Row trailer, RowShape shape) {
+        if (TotalLabel.of(trailer.text(0)) == TotalLabel.POSSIBLE
+                && trailer.filled() == shape.width()
+                && shape.fit(trailer).bad() == 0) {
+            decisions.note(Message.of("reading.trailer")
+                    .with("line", trailer.line())
+                    .with("text", Decisions.shown(trailer.text(0))));
+        }
+    }
+
+    private Set<LeftOut.Kind> declaredLines(Frame frame) {
+        Set<LeftOut.Kind> declared = new HashSet<>();
+        if (frame.firstLine() == contract.csv().header().skipLines() + 1) {
+            declared.add(LeftOut.Kind.TITLE);
+        }
+        if (contract.csv().header().unitsLine()) {
+            declared.add(LeftOut.Kind.UNITS);
+        }
+        return declared;
+    }
+
+    /**
+     * The layout of records that name their fields.
+     *
+     * @param found the names in the file
+     * @param hasSchema whether a column has a name there even if it has no values
+     * @param records reads them by a layout, with a cell for each column of the contract
+     */
+    public Table ofRecords(
+            int entry, Syntax syntax, List<String> found, boolean hasSchema, Function<Table, Grid> records)
+            throws IOException {
+        Frame frame = new Frame(List.of(), List.of(), List.of(), found, List.of());
+        int[] columnOfField = names.match(found);
+        new ColumnMatch(contract, names, frame, columnOfField, decisions).settle(hasSchema);
+        Map<String, String> sources = new HashMap<>();
+        for (int field = 0; field < columnOfField.length; field++) {
+            if (columnOfField[field] >= 0
+                    && !contract.columns().get(columnOfField[field]).source().equals(found.get(field))) {
+                sources.put(contract.columns().get(columnOfField[field]).name(), found.get(field));
+            }
+        }
+        Fields fields = new Fields(contract.columns().size(), List.of(), sources, 0, 0, false);
+        Spellings spellings = new Spellings(terms, fields.columnOfField(), frame.scope(), true);
+        records.apply(new Table(entry, syntax, Lines.NONE, fields, Map.of(), Optional.empty(), false))
+                .read(row -> {
+                    spellings.add(row);
+                    return true;
+                });
+        return new Table(
+                entry,
+                syntax,
+                Lines.NONE,
+                fields,
+                spellings.decide(contract.csv().decimalSeparator() == '.'),
+                Optional.empty(),
+                false);
+    }
+}

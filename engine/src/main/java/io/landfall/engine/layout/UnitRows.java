@@ -1,0 +1,63 @@
+package io.landfall.engine.layout;
+
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.format.record.Row;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Recognises the rows between header and data: units, a logger's kinds of processing, and the numbers of the columns. */
+final class UnitRows {
+    private static final int MAX_ROWS = 3;
+    private static final int MAX_UNIT_LENGTH = 16;
+
+    private UnitRows() {}
+
+    /** How many of the first rows are such. */
+    static int count(List<Row> rows, RowShape shape) {
+        int count = 0;
+        while (count < Math.min(MAX_ROWS, rows.size() - 1) && matches(rows.get(count), shape)) {
+            count++;
+        }
+        return count;
+    }
+
+    static boolean matches(Row row, RowShape shape) {
+        if (isNumbering(row)) {
+            return shape.identifying().stream().anyMatch(field -> field < row.size()) && shape.hasTypes();
+        }
+        int known = 0;
+        int unknown = 0;
+        boolean isIdentified = false;
+        for (int field = 0; field < Math.min(row.size(), shape.width()); field++) {
+            String text = row.text(field);
+            CellKind kind = CellKind.of(text);
+            if (kind == CellKind.EMPTY || text.equals("1")) {
+                continue;
+            }
+            if (kind != CellKind.TEXT) {
+                return false;
+            }
+            boolean isUnit = Vocabulary.isUnit(text) || text.matches("[\\[(].*[])]");
+            if (shape.kinds().get(field) == CellKind.NUMBER) {
+                known += isUnit ? 1 : 0;
+                unknown += !isUnit && text.length() <= MAX_UNIT_LENGTH ? 1 : 0;
+            } else {
+                isIdentified |= !isUnit && shape.kinds().get(field) == CellKind.TEXT;
+            }
+        }
+        if (isIdentified) {
+            return known >= 2 && unknown == 0;
+        }
+        return (known > 0 && 2 * known >= unknown)
+                || (unknown >= 2
+                        && !shape.identifying().isEmpty()
+                        && row.text(shape.identifying().get(0)).isEmpty());
+    }
+
+    /** Whether a row is 1, 2, 3 and so on. */
+    static boolean isNumbering(Row row) {
+        int extent = row.extent();
+        return extent >= 3
+                && IntStream.range(0, extent).allMatch(field -> row.text(field).equals(String.valueOf(field + 1)));
+    }
+}

@@ -1,0 +1,84 @@
+package io.landfall.engine.validation;
+
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.reading.Table;
+import io.landfall.contract.reading.Total;
+import io.landfall.engine.layout.ColumnSum;
+import io.landfall.engine.parsing.RangeContext;
+import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.engine.value.WrittenNumber;
+import io.landfall.format.record.Row;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.charset.Charset;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Adds up the columns for which a large file has a total. The numbers of rejected rows count too. */
+final class BatchSums {
+    private BatchSums() {}
+
+    /** The sums by the numbers of their fields; none if the file has no total. */
+    static Map<Integer, ColumnSum> of(SliceBatch batch, TypedBatch typed) {
+        RangeContext context = batch.context();
+        Map<Integer, ColumnSum> sums = new HashMap<>();
+        context.table()
+                .flatMap(Table::total)
+                .map(Total::values)
+                .orElse(Map.of())
+                .forEach((field, total) -> {
+                    int column = context.columnOfField()[Integer.parseInt(field)];
+                    if (column >= 0) {
+                        int scale = WrittenNumber.of(total)
+                                .flatMap(number -> number.value("."))
+                                .orElseThrow()
+                                .scale();
+                        sums.put(
+                                Integer.valueOf(field),
+                                stored(typed, column, scale).plus(rejected(batch, typed, column)));
+                    }
+                });
+        return sums;
+    }
+
+    private static ColumnSum stored(TypedBatch typed, int column, int scaleOfTotal) {
+        ColumnVector vector = typed.column(column);
+        int[] rows = typed.selection();
+        boolean[] missing = vector.missing();
+        double sum = 0;
+        long count = 0;
+        for (int n = 0; n < typed.selected(); n++) {
+            int row = rows[n];
+            if (!missing[row]) {
+                sum += vector instanceof ColumnVector.Doubles doubles
+                        ? doubles.value(row)
+                        : (double) ((ColumnVector.Longs) vector).value(row);
+                count++;
+            }
+        }
+        if (!Double.isFinite(sum)) {
+            return ColumnSum.UNREADABLE;
+        }
+        int scale = typed.context().contract().columns().get(column).type() instanceof ColumnType.Decimal decimal
+                ? decimal.scale()
+                : 0;
+        BigDecimal value = BigDecimal.valueOf(sum)
+                .movePointLeft(scale)
+                .round(MathContext.DECIMAL64)
+                .stripTrailingZeros();
+        return new ColumnSum(value, value, count, vector instanceof ColumnVector.Doubles ? scaleOfTotal : scale, 0);
+    }
+
+    private static ColumnSum rejected(SliceBatch batch, TypedBatch typed, int column) {
+        Charset charset = Charset.forName(batch.context().dialect().charset());
+        ColumnSum sum = ColumnSum.NONE;
+        for (RejectedRow rejected : typed.rejected()) {
+            int row = (int) (rejected.row() - batch.firstRow());
+            sum = rejected.column().isEmpty()
+                    ? sum.plus(ColumnSum.UNREADABLE)
+                    : sum.plus(Row.trimmed(
+                            new String(batch.data(), batch.start(column, row), batch.length(column, row), charset)));
+        }
+        return sum;
+    }
+}

@@ -1,0 +1,260 @@
+package io.landfall.engine.validation;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.text.UntrustedText;
+import io.landfall.engine.layout.Findings;
+import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.engine.value.SpelledValue;
+import io.landfall.engine.value.TotalLabel;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.engine.value.WrittenNumber;
+import io.landfall.engine.value.WrittenTime;
+import io.landfall.format.record.Row;
+import java.nio.charset.Charset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Looks at validated rows for signs that their layout is wrong. It makes a string only of a cell that begins or ends in a
+ * suspect way, so that clean rows cost a few nanoseconds each.
+ */
+public final class RowScreen {
+    private static final int EDGE = 3;
+    private static final int EDGE_BITS = 14;
+    private static final int MAX_SHOWN = 200;
+
+    private final List<Column> columns;
+    private final Map<String, Column> byName = new HashMap<>();
+    private final Charset charset;
+    private final Pattern delimiter;
+    private final boolean asks;
+    private final int[] texts;
+    private final int[] identifying;
+
+    /** By hash: the first and the last bytes of the labels of totals. */
+    private final boolean[] starts = new boolean[1 << EDGE_BITS];
+
+    private final boolean[] ends = new boolean[1 << EDGE_BITS];
+    private long lastRow;
+    private long misshapen;
+
+    /** Screens rows in this dialect. */
+    public RowScreen(DatasetContract contract, CsvDialect dialect) {
+        this.columns = contract.columns();
+        this.charset = Charset.forName(dialect.charset());
+        this.delimiter = Pattern.compile(String.valueOf(dialect.delimiter()), Pattern.LITERAL);
+        this.asks = contract.reading().mode() == Mode.ASK;
+        this.identifying = IntStream.range(0, columns.size())
+                .filter(index -> columns.get(index).fromName().isEmpty()
+                        && !SpelledValue.isNumber(columns.get(index).type()))
+                .toArray();
+        this.texts = IntStream.of(identifying)
+                .filter(index -> columns.get(index).type() instanceof ColumnType.Text)
+                .toArray();
+        columns.forEach(column -> byName.put(column.name(), column));
+        for (String word : TotalLabel.words()) {
+            String upper = word.toUpperCase(Locale.ROOT);
+            for (String form : List.of(word, upper, upper.charAt(0) + word.substring(1))) {
+                byte[] bytes = form.getBytes(charset);
+                starts[edge(bytes, 0)] = true;
+                ends[edge(bytes, bytes.length - EDGE)] = true;
+            }
+        }
+    }
+
+    private static int edge(byte[] data, int at) {
+        return (((data[at] << 16) ^ (data[at + 1] << 8) ^ data[at + 2]) * 0x9E3779B1) >>> (Integer.SIZE - EDGE_BITS);
+    }
+
+    /** Starts a file with so many rows. */
+    public void begin(long rows) {
+        lastRow = rows;
+        misshapen = 0;
+    }
+
+    /** Whether the search for a layout would find nothing in these rows. */
+    public boolean isPlain(SliceBatch batch, TypedBatch typed) {
+        for (RejectedRow row : typed.rejected()) {
+            misshapen += row.column().isEmpty() ? 1 : 0;
+            boolean isAtEdge = row.row() == 1 || row.row() == lastRow;
+            boolean isShort = row.column().isEmpty()
+                    && (isAtEdge
+                            || misshapen > Math.max(1, asks ? 0 : lastRow / 40)
+                            || !row.rule().equals("columns")
+                            || 2 * batch.fieldCount((int) (row.row() - batch.firstRow()))
+                                    <= batch.context().fields());
+            if (isShort
+                    || row.faults().size() > 1
+                    || row.rule().equals("encoding")
+                    || isReadable(row)
+                    || isRemark(row)
+                    || (isAtEdge
+                            && row.rule().equals("type")
+                            && row.value().chars().noneMatch(Character::isDigit))) {
+                return false;
+            }
+        }
+        return firstSparse(batch, typed) < 0 && firstOddText(batch, typed, false) < 0;
+    }
+
+    /** The first line that may be stored wrongly, or is rejected only for want of a layout. */
+    Optional<Findings.Doubt> contradiction(SliceBatch batch, TypedBatch typed) {
+        for (RejectedRow row : typed.rejected()) {
+            if (isReadable(row) || isLabelled(row) || (row.faults().size() > 1 && hasNoDigit(row))) {
+                return Optional.of(new Findings.Doubt(row.line(), UntrustedText.line(row.raw(), MAX_SHOWN)));
+            }
+        }
+        // Where a row has several identifying cells, a total lacks some.
+        boolean mayHaveTotal = identifying.length <= 2
+                || IntStream.of(identifying)
+                        .anyMatch(column -> typed.column(column).hasMissing());
+        int row = mayHaveTotal ? firstOddText(batch, typed, true) : -1;
+        return row < 0
+                ? Optional.empty()
+                : Optional.of(new Findings.Doubt(
+                        batch.line(row),
+                        new String(
+                                batch.data(),
+                                batch.recordStart(row),
+                                Math.min(MAX_SHOWN, batch.recordLength(row)),
+                                charset)));
+    }
+
+    private boolean isReadable(RejectedRow row) {
+        Column column = byName.get(row.column());
+        if (column == null) {
+            return false;
+        }
+        String text = SpelledValue.unwrapped(Row.trimmed(row.value()));
+        if (!row.rule().equals("type")) {
+            return column.type() instanceof ColumnType.Text && !text.equals(row.value());
+        }
+        if (text.isEmpty() || (asks && !column.required() && Vocabulary.isMissing(text))) {
+            return true;
+        }
+        if (column.type() instanceof ColumnType.Bool) {
+            return Vocabulary.is(Meaning.YES, text) || Vocabulary.is(Meaning.NO, text);
+        }
+        return SpelledValue.isNumber(column.type())
+                ? WrittenNumber.of(text).isPresent()
+                : WrittenTime.of(text).isPresent() || SpelledValue.isSerial(text);
+    }
+
+    private boolean isRemark(RejectedRow row) {
+        if (isLabelled(row) || hasNoDigit(row)) {
+            return true;
+        }
+        String[] cells = delimiter.split(row.raw(), -1);
+        long blank = Stream.of(cells).filter(String::isBlank).count();
+        return blank > 1 || (blank == 1 && identifying.length <= 2) || TotalLabel.of(row.value()) != TotalLabel.NONE;
+    }
+
+    private boolean isLabelled(RejectedRow row) {
+        return (row.rule().equals("type") && TotalLabel.of(row.value()) == TotalLabel.SURE)
+                || ((row.rule().equals("required")
+                                || row.faults().size() > 1
+                                || row.column().isEmpty()
+                                || identifying.length <= 2)
+                        && delimiter
+                                .splitAsStream(row.raw())
+                                .limit(identifying.length + 2L)
+                                .anyMatch(cell -> TotalLabel.of(cell) == TotalLabel.SURE));
+    }
+
+    private static boolean hasNoDigit(RejectedRow row) {
+        for (int i = 0; i < row.raw().length(); i++) {
+            if (Character.isDigit(row.raw().charAt(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** A stored row with one value at most, or without most of what identifies it. */
+    private int firstSparse(SliceBatch batch, TypedBatch typed) {
+        boolean[] present = batch.context().present();
+        int[] gaps = IntStream.range(0, present.length)
+                .filter(column -> present[column] && typed.column(column).hasMissing())
+                .toArray();
+        long all = IntStream.range(0, present.length)
+                .filter(column -> present[column])
+                .count();
+        long naming =
+                IntStream.of(identifying).filter(column -> present[column]).count();
+        for (int n = 0; gaps.length > 0 && n < typed.selected(); n++) {
+            int missing = 0;
+            int unnamed = 0;
+            for (int column : gaps) {
+                if (typed.column(column).isMissing(typed.selectedRow(n))) {
+                    missing++;
+                    unnamed += SpelledValue.isNumber(columns.get(column).type()) ? 0 : 1;
+                }
+            }
+            if ((missing > 0 && all - missing <= 2) || (unnamed > 0 && naming - unnamed <= 1)) {
+                return typed.selectedRow(n);
+            }
+        }
+        return -1;
+    }
+
+    private int firstOddText(SliceBatch batch, TypedBatch typed, boolean onlyTotals) {
+        byte[] data = batch.data();
+        int[] rows = typed.selection();
+        for (int column : texts) {
+            long[] slices = batch.slices(column);
+            boolean[] missing = typed.column(column).missing();
+            int headerLength = texts.length == columns.size()
+                    ? columns.get(column).source().getBytes(charset).length
+                    : -1;
+            for (int n = 0; n < typed.selected(); n++) {
+                int row = rows[n];
+                int start = SliceBatch.start(slices[row]);
+                int length = SliceBatch.length(slices[row]);
+                if (!missing[row]
+                        && (length == headerLength || isSuspect(data, start, start + length))
+                        && isOdd(new String(data, start, length, charset), columns.get(column), onlyTotals)) {
+                    return row;
+                }
+            }
+        }
+        return -1;
+    }
+
+    private boolean isSuspect(byte[] data, int from, int to) {
+        return isSign(data[from])
+                || isSign(data[to - 1])
+                || (to - from >= EDGE
+                        && (starts[edge(data, from)] || ends[edge(data, to - EDGE)] || data[to - EDGE] == '+'));
+    }
+
+    /** Punctuation, and the bytes of a no-break space. */
+    private static boolean isSign(byte b) {
+        return (b >= 0 && b < '0') || b == ':' || b == '=' || b == '_' || b == (byte) 0xA0 || b == (byte) 0xC2;
+    }
+
+    private boolean isOdd(String text, Column column, boolean onlyTotals) {
+        if (TotalLabel.of(text) == TotalLabel.SURE
+                || (texts.length == columns.size() && text.equalsIgnoreCase(column.source()))) {
+            return true;
+        }
+        return !onlyTotals
+                && (TotalLabel.of(text) != TotalLabel.NONE
+                        || text.startsWith("=")
+                        || text.startsWith("---")
+                        || text.startsWith(" \"")
+                        || text.contains("E+")
+                        || text.isBlank()
+                        || (asks && !Row.trimmed(text).equals(text)));
+    }
+}

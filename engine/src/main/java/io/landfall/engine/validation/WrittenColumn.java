@@ -1,0 +1,66 @@
+package io.landfall.engine.validation;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.ReadingRules.Percent;
+import io.landfall.contract.reading.Spelling;
+import io.landfall.engine.value.TimeTypes;
+import io.landfall.engine.value.WrittenTime;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * A column as one file writes it: format and dialect are those of most of its values, so that the fast parsers read them.
+ *
+ * @param spelling for the other values; empty if only what is declared is read
+ */
+public record WrittenColumn(Column column, CsvDialect dialect, Optional<Spelling> spelling) {
+    static WrittenColumn of(DatasetContract contract, Column column, CsvDialect file, Optional<Spelling> spelling) {
+        Spelling own = spelling.orElse(Spelling.of(List.of(), List.of()));
+        CharsetEncoder encoder = Charset.forName(file.charset()).newEncoder();
+        List<String> missing = Stream.of(file.nullWords(), contract.reading().nullWordsOf(column), own.missing())
+                .flatMap(List::stream)
+                .filter(encoder::canEncode)
+                .toList();
+        char decimal = own.decimal().isEmpty()
+                ? file.decimalSeparator()
+                : own.decimal().charAt(0);
+        boolean isFraction = contract.reading().percents().get(column.name()) == Percent.FRACTION;
+        List<String> symbols = file.numberSymbols().stream()
+                .filter(symbol -> encoder.canEncode(symbol) && !(isFraction && symbol.equals("%")))
+                .toList();
+        return new WrittenColumn(
+                own.format().isEmpty()
+                        ? column
+                        : column.writtenAs(
+                                column.source(), column.position(), TimeTypes.withFormat(column.type(), own.format())),
+                file.withValues(
+                        decimal,
+                        decimal == file.thousandsSeparator() ? CsvDialect.NONE : file.thousandsSeparator(),
+                        symbols,
+                        missing),
+                spelling);
+    }
+
+    /** Whether a text is a value of the column's type, or a missing one, as the contract declares it. */
+    public static Predicate<String> declared(DatasetContract contract, Column column) {
+        Column bare = Column.of(
+                column.name(),
+                column.source(),
+                column.type().arrivedIn(WrittenTime.ANY_FIRST_YEAR + 99 - ColumnType.YEARS_AHEAD));
+        ColumnRules rules = new ColumnRules(of(contract, bare, contract.csv().in("UTF-8"), Optional.empty()));
+        ColumnVector nowhere = rules.vector();
+        nowhere.begin(1, new byte[0]);
+        return text -> {
+            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+            return rules.take(bytes, 0, bytes.length, nowhere, 0).equals(ColumnRules.HOLDS);
+        };
+    }
+}

@@ -1,0 +1,159 @@
+package io.landfall.engine.value;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The words that give cells and headers a meaning, in all languages at once. They are in {@code words_<language>.properties}. */
+public final class Vocabulary {
+    private static final List<Properties> LANGUAGES =
+            Stream.of("en", "ru", "de").map(Vocabulary::load).toList();
+    private static final Map<Meaning, Set<String>> WORDS = words();
+    private static final Map<String, Integer> MONTHS = months();
+    private static final Map<String, String> CURRENCIES = currencies();
+    private static final int MAX_WORD_LENGTH = 20;
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{Sc}№]+|(?<=\\p{Ll})(?=\\p{Lu})");
+    private static final Pattern BETWEEN_UNITS = Pattern.compile("[\\s/*·.^²³\\d()\\[\\]-]+");
+
+    private Vocabulary() {}
+
+    /** The lists. */
+    public enum Meaning {
+        TOTAL,
+        SURE_TOTAL,
+        FOOTNOTE,
+        MISSING,
+        YES,
+        NO,
+        UNIT,
+        WEEKDAY,
+        CODE,
+        ITEM,
+        KEY,
+        MONEY,
+        TIME
+    }
+
+    private static Properties load(String language) {
+        String name = "words_" + language + ".properties";
+        try (InputStream in = Objects.requireNonNull(Vocabulary.class.getResourceAsStream(name), name)) {
+            Properties words = new Properties();
+            words.load(new InputStreamReader(in, StandardCharsets.UTF_8));
+            return words;
+        } catch (IOException e) {
+            throw new UncheckedIOException("can't read " + name, e);
+        }
+    }
+
+    private static List<String> list(String key) {
+        return LANGUAGES.stream()
+                .flatMap(language -> Stream.of(language.getProperty(key, "").split("\\|", -1)))
+                .toList();
+    }
+
+    private static Map<Meaning, Set<String>> words() {
+        Map<Meaning, Set<String>> words = new EnumMap<>(Meaning.class);
+        for (Meaning meaning : Meaning.values()) {
+            words.put(meaning, Set.copyOf(list(lower(meaning.name()).replace('_', '-'))));
+        }
+        return words;
+    }
+
+    private static Map<String, Integer> months() {
+        Map<String, Integer> months = new HashMap<>();
+        List<String> all = list("months");
+        for (int i = 0; i < all.size(); i++) {
+            for (String name : all.get(i).split(" ", -1)) {
+                months.put(name, i % 12 + 1);
+            }
+        }
+        return months;
+    }
+
+    private static Map<String, String> currencies() {
+        Map<String, String> codes = new HashMap<>();
+        for (String currency : list("currencies")) {
+            String[] names = currency.split(" ", -1);
+            Stream.of(names).forEach(name -> codes.put(lower(name), names[0]));
+        }
+        return codes;
+    }
+
+    private static String lower(String text) {
+        return text.toLowerCase(Locale.ROOT).replace('ё', 'е');
+    }
+
+    /** All words of a list, in lower case. */
+    public static Set<String> of(Meaning meaning) {
+        return WORDS.getOrDefault(meaning, Set.of());
+    }
+
+    /** Whether a text is one of the words. */
+    public static boolean is(Meaning meaning, String text) {
+        return text.length() <= MAX_WORD_LENGTH && of(meaning).contains(lower(text));
+    }
+
+    /** The words of a text in lower case, with one space between them. */
+    public static String wordsOf(String text) {
+        return lower(BETWEEN_WORDS.matcher(text).replaceAll(" ")).strip();
+    }
+
+    /** Whether a header has one of the words. */
+    public static boolean occursIn(Meaning meaning, String header) {
+        String words = " " + wordsOf(header) + " ";
+        return of(meaning).stream()
+                .anyMatch(word ->
+                        words.contains(" " + (word.endsWith("*") ? word.substring(0, word.length() - 1) : word + " ")));
+    }
+
+    /** Whether a text starts with one of the words. */
+    public static boolean starts(Meaning meaning, String text) {
+        String words = wordsOf(text) + " ";
+        return of(meaning).stream().anyMatch(word -> words.startsWith(word + " "));
+    }
+
+    /** Whether a text stands for a missing number or date. */
+    public static boolean isMissing(String text) {
+        return is(Meaning.MISSING, text)
+                || (text.length() <= MAX_WORD_LENGTH && text.chars().allMatch(c -> "-–—−*.…:?".indexOf(c) >= 0));
+    }
+
+    /** Whether a text consists of units, such as {@code l/min} or {@code тыс. руб.}. */
+    public static boolean isUnit(String text) {
+        if (text.length() > MAX_WORD_LENGTH
+                || isMissing(text)
+                || (Character.isDigit(text.charAt(0)) && !text.startsWith("1/"))) {
+            return false;
+        }
+        List<String> parts = BETWEEN_UNITS
+                .splitAsStream(text)
+                .filter(part -> !part.isEmpty())
+                .toList();
+        return !parts.isEmpty()
+                && parts.stream()
+                        .allMatch(part ->
+                                is(Meaning.UNIT, part) || !currency(part).isEmpty());
+    }
+
+    /** The number of a month from 1, or 0. */
+    public static int month(String name) {
+        return MONTHS.getOrDefault(lower(name), 0);
+    }
+
+    /** The ISO code of a currency; empty if the text is none. */
+    public static String currency(String sign) {
+        return CURRENCIES.getOrDefault(lower(sign.endsWith(".") ? sign.substring(0, sign.length() - 1) : sign), "");
+    }
+}

@@ -1,0 +1,5 @@
+/** Numbers, dates and words as people write them. */
+@NullMarked
+package io.landfall.engine.value;
+
+import org.jspecify.annotations.NullMarked;

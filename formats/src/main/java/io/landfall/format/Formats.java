@@ -1,0 +1,116 @@
+package io.landfall.format;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Syntax;
+import io.landfall.contract.reading.Table;
+import io.landfall.format.avro.AvroFormat;
+import io.landfall.format.container.Container;
+import io.landfall.format.csv.CsvFormat;
+import io.landfall.format.json.JsonArrayFormat;
+import io.landfall.format.json.JsonLinesFormat;
+import io.landfall.format.parquet.ParquetFormat;
+import io.landfall.format.record.Format;
+import io.landfall.format.record.RecordReader;
+import io.landfall.format.source.UnreadableFileException;
+import io.landfall.format.xlsx.XlsxFormat;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** The list of all formats. */
+public final class Formats {
+    /** How many bytes show the format. */
+    public static final int HEAD = 512;
+
+    /** In the order in which they are asked whether they recognise a content. */
+    private static final List<Format> ALL = List.of(
+            new XlsxFormat(),
+            new ParquetFormat(),
+            new AvroFormat(),
+            new JsonArrayFormat(),
+            new JsonLinesFormat(),
+            new CsvFormat());
+
+    /** What people take for tables, by how it begins. */
+    private static final Map<String, Message> NO_TABLES = Map.of(
+            "<?xml",
+            Message.text("XML"),
+            "<!doctype",
+            Message.of("draft.web-page"),
+            "<html",
+            Message.of("draft.web-page"),
+            "%pdf",
+            Message.of("draft.pdf"),
+            "{\\rtf",
+            Message.of("draft.rich-text"));
+
+    private Formats() {}
+
+    /** The descriptor of a format. */
+    public static Format of(FileFormat id) {
+        return ALL.stream().filter(format -> format.id() == id).findFirst().orElseThrow();
+    }
+
+    /**
+     * The format of an entry, by its content.
+     *
+     * @throws UnreadableFileException if it is a known kind of document that is no table
+     */
+    public static FileFormat recognise(Container container, int entry) throws IOException {
+        String head = container.isOffice() ? "" : head(container, entry);
+        String text = Format.printable(head).toLowerCase(Locale.ROOT);
+        for (Map.Entry<String, Message> other : NO_TABLES.entrySet()) {
+            if (text.startsWith(other.getKey())) {
+                throw new UnreadableFileException(
+                        "no-table", Message.of("draft.no-table").with("kind", other.getValue()));
+            }
+        }
+        return ALL.stream()
+                .filter(format -> format.recognises(container, head))
+                .findFirst()
+                .orElseThrow()
+                .id();
+    }
+
+    private static String head(Container container, int entry) throws IOException {
+        try (InputStream in = container.open(entry)) {
+            return new String(in.readNBytes(HEAD), StandardCharsets.ISO_8859_1);
+        }
+    }
+
+    /**
+     * Opens an entry as its contract declares it. Closing the reader releases all its resources.
+     *
+     * @param contract its format must not be CSV
+     * @throws UnreadableFileException if the entry isn't in the contract's format
+     * @throws IOException if the file system fails
+     */
+    public static RecordReader open(DatasetContract contract, Container container, int entry) throws IOException {
+        return of(contract.format())
+                .open(
+                        contract,
+                        container,
+                        entry,
+                        Syntax.ofRecords(contract.place().orElse("")));
+    }
+
+    /** Opens an entry by its layout. */
+    public static RecordReader open(DatasetContract contract, Container container, FileFormat format, Table table)
+            throws IOException {
+        List<Column> columns = contract.columns().stream()
+                .map(column -> column.writtenAs(
+                        table.fields().sources().getOrDefault(column.name(), column.source()),
+                        column.position(),
+                        column.type()))
+                .toList();
+        Optional<String> place = Optional.of(table.syntax().place()).filter(path -> !path.isEmpty());
+        return of(format).open(contract.writtenAs(format, place, columns), container, table.entry(), table.syntax());
+    }
+}

@@ -1,0 +1,29 @@
+package io.landfall.format.record;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The cells of a table of any format, which can be read any number of times. */
+public interface Grid {
+    /** Takes the rows of a grid. */
+    interface Taker {
+        /** Returns whether more rows are wanted. */
+        boolean take(Row row) throws IOException;
+    }
+
+    /** Passes on the records in order. Empty lines are no records. */
+    void read(Taker taker) throws IOException;
+
+    /** The first rows, within limits of rows and cells. */
+    default List<Row> first(int maxRows, int maxCells) throws IOException {
+        List<Row> rows = new ArrayList<>();
+        long[] cells = {0};
+        read(row -> {
+            rows.add(row);
+            cells[0] += row.size();
+            return rows.size() < maxRows && cells[0] < maxCells;
+        });
+        return rows;
+    }
+}

@@ -1,0 +1,68 @@
+package io.landfall.format.record;
+
+import io.landfall.contract.message.Message;
+import io.landfall.engine.storage.ComputedParts.Taker;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** The records of a reader as cells. Unreadable records have no cells, and are passed over. */
+public record RecordGrid(Opener opener) implements Grid {
+    /** Opens the reader anew. */
+    public interface Opener {
+        RecordReader open() throws IOException;
+    }
+
+    @Override
+    public void read(Taker taker) throws IOException {
+        try (RecordReader reader = opener.open()) {
+            Cells sink = new Cells(reader.fields().size());
+            for (boolean more = true; more; sink.rows.clear()) {
+                more = reader.read(sink);
+                for (Row row : sink.rows) {
+                    if (!taker.take(row)) {
+                        return;
+                    }
+                }
+            }
+        }
+    }
+
+    private static final class Cells implements RecordSink {
+        private final List<Row> rows = new ArrayList<>();
+        private final String[] cells;
+        private long current;
+
+        Cells(int fields) {
+            cells = new String[fields];
+        }
+
+        @Override
+        public boolean isFull() {
+            return !rows.isEmpty();
+        }
+
+        @Override
+        public void begin(long line) {
+            current = line;
+            Arrays.fill(cells, "");
+        }
+
+        @Override
+        public void value(int field, byte[] utf8, int offset, int length) {
+            cells[field] = new String(utf8, offset, length, StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public void end(byte[] raw, int offset, int length) {
+            rows.add(new Row(current, List.of(cells)));
+        }
+
+        @Override
+        public void malformed(long line, String rule, Message reason, byte[] raw, int offset, int length) {
+            // Validation rejects it.
+        }
+    }
+}

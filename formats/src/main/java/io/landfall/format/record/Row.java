@@ -1,0 +1,68 @@
+package io.landfall.format.record;
+
+import java.util.List;
+
+/**
+ * The cells of one record, before anything is known of their meaning.
+ *
+ * @param line where it starts, from 1
+ * @param misquoted whether a quote in it is not closed, or has text behind it
+ * @param ended whether a line end follows it
+ */
+public record Row(long line, List<String> cells, boolean misquoted, boolean ended) {
+    /** A well-formed record. */
+    public Row(long line, List<String> cells) {
+        this(line, cells, false, true);
+    }
+
+    /** The number of cells. */
+    public int size() {
+        return cells.size();
+    }
+
+    /** A cell without the spaces around it; empty behind the last one. */
+    public String text(int field) {
+        return field < cells.size() ? trimmed(cells.get(field)) : "";
+    }
+
+    /** The number of cells that are not blank. */
+    public int filled() {
+        int filled = 0;
+        for (int field = 0; field < cells.size(); field++) {
+            filled += text(field).isEmpty() ? 0 : 1;
+        }
+        return filled;
+    }
+
+    /** The cells that are not blank. */
+    public List<String> texts() {
+        return cells.stream().map(Row::trimmed).filter(text -> !text.isEmpty()).toList();
+    }
+
+    /** The number of cells up to the last one that is not blank. */
+    public int extent() {
+        int extent = cells.size();
+        while (extent > 0 && text(extent - 1).isEmpty()) {
+            extent--;
+        }
+        return extent;
+    }
+
+    /** A text without spaces of any kind and control characters around it. */
+    public static String trimmed(String text) {
+        int from = 0;
+        int to = text.length();
+        while (from < to && isSpace(text.charAt(from))) {
+            from++;
+        }
+        while (from < to && isSpace(text.charAt(to - 1))) {
+            to--;
+        }
+        return text.substring(from, to);
+    }
+
+    /** Whether a character shows nothing. */
+    public static boolean isSpace(char c) {
+        return c <= ' ' || c == '\u00A0' || (c >= '\u2000' && (c <= '\u200B' || c == '\u202F' || c == '\uFEFF'));
+    }
+}
