@@ -156,6 +156,9 @@ final class PagesInTheBrowserTest {
 
     @AfterAll
     static void closes() {
+        if (browser == null) {
+            return; // skipped without Chromium
+        }
         server.close();
         bot.close();
         hdfs.close();
