@@ -79,6 +79,19 @@
     </dependency>
     <dependency>
       <groupId>io.landfall</groupId>
+      <artifactId>landfall-image-zookeeper</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.landfall</groupId>
       <artifactId>landfall-image-flink</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
