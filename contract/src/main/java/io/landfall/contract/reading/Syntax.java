@@ -10,7 +10,8 @@ import java.util.List;
 /**
  * How the bytes of a table become cells.
  *
- * @param signs of text: the delimiter, then the quote and the escape character if there are any
+ * @param signs of text: the delimiter, then the quote and the escape character if there are any; of JSON lines: the line end, if
+ *     it has no line feed
  * @param cuts of aligned text: the character at which each field after the first begins, from 0
  * @param place of JSON: the path to the rows; empty for the top
  * @param names of JSON: the name for the keys, or the names for the values of each array

@@ -32,6 +32,9 @@ final class ColumnProfile {
     private static final int EVERY = 256;
     private static final Pattern BARE_EXPONENT = Pattern.compile("\\d+[eE]\\d+");
 
+    /** Statistics mark numbers as provisional, estimated and the like. */
+    private static final Pattern FLAGGED = Pattern.compile("-?\\d[\\d.,]*+ ?[bdeprsu*†]{1,3}");
+
     /** What values can be; one value may be several. */
     enum Sign {
         VALUE,
@@ -172,7 +175,7 @@ final class ColumnProfile {
 
     private void addWord(String text) {
         count(Sign.BOOLEAN, text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false"));
-        count(Sign.BOUND, CellKind.isBound(text));
+        count(Sign.BOUND, CellKind.isBound(text) || FLAGGED.matcher(text).matches());
         if (Vocabulary.isMissing(text) && (missingWords.size() < MAX_MISSING_WORDS || missingWords.contains(text))) {
             missingWords.add(text);
             count(Sign.MISSING_WORD, true);

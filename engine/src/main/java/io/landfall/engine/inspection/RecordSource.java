@@ -71,6 +71,11 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names)
                         .thenComparing(each -> each.syntax().equals(declared)));
         if (recognised == FileFormat.JSON_LINES && (isLines || best.isEmpty())) {
             RecordSource lines = at(container, entry, recognised, isLines ? declared : Syntax.ofRecords(""), contract);
+            if (best.isEmpty() && lines.names().isEmpty()) {
+                RecordSource oldMac =
+                        at(container, entry, recognised, Syntax.ofText(Syntax.Kind.RECORDS, "\r"), contract);
+                lines = oldMac.names().isEmpty() || !declared.place().isEmpty() ? lines : oldMac;
+            }
             if (best.isEmpty()
                     ? isLines
                             || (!lines.names().isEmpty()

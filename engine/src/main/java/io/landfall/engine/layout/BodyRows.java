@@ -93,7 +93,7 @@ final class BodyRows {
             loose(row);
         } else if (hasTotals && totals.take(row)) {
             total(row);
-        } else if (Remarks.isLoose(row, shape) && pending.size() < MAX_PENDING) {
+        } else if ((Remarks.isLoose(row, shape) || continuesRemarks(row)) && pending.size() < MAX_PENDING) {
             loose(row);
         } else {
             data(row);
@@ -124,6 +124,15 @@ final class BodyRows {
                 && row.filled() == 2
                 && shape.used() > 3
                 && row.texts().stream().allMatch(text -> TotalLabel.of(text) == TotalLabel.NONE);
+    }
+
+    /** A footnote with a comma and a year in it has a number in a field of numbers. */
+    private boolean continuesRemarks(Row row) {
+        return !pending.isEmpty()
+                && pending.get(0).isApart()
+                && Remarks.isMarked(pending.get(0).row())
+                && row.size() < shape.width()
+                && CellKind.of(row.text(0)) == CellKind.TEXT;
     }
 
     private void loose(Row row) {

@@ -62,6 +62,17 @@ public final class DecimalSign {
                 question, declared.isEmpty() ? question.choices().get(0).value() : declared);
     }
 
+    /** The separator of a column of integers, in which one that makes fractions must be confirmed. */
+    String ofIntegers(NumberEvidence column, String header, String declared) throws UnreadableFileException {
+        String sign = of(column, header, declared);
+        boolean makesFractions = column.decimal().isEmpty()
+                && WrittenNumber.of(column.ambiguous())
+                        .flatMap(number -> number.value(sign))
+                        .filter(value -> value.stripTrailingZeros().scale() > 0)
+                        .isPresent();
+        return makesFractions ? decisions.decide(question(header, column.ambiguous()), sign) : sign;
+    }
+
     private Question question(String header, String example) {
         WrittenNumber number = WrittenNumber.of(example).orElseThrow();
         List<Choice> choices = (prefersPoint || !example.contains(",") ? Stream.of(".", ",") : Stream.of(",", "."))

@@ -17,7 +17,7 @@ final class Remarks {
         boolean isLong = false;
         for (String cell : row.cells()) {
             for (int i = 0; i < cell.length(); i++) {
-                if ("-=_*~+|─—═ ".indexOf(cell.charAt(i)) < 0) {
+                if ("-=_*~`+|─—═ ".indexOf(cell.charAt(i)) < 0) {
                     return false;
                 }
             }
@@ -34,6 +34,12 @@ final class Remarks {
         int filled = row.filled();
         if (filled < shape.used()
                 && (row.text(0).endsWith(":") || (row.size() < shape.width() && filled <= 2 && isMarked(row)))) {
+            return true;
+        }
+        if (2 * filled <= shape.used()
+                && shape.kinds().get(0).isTyped()
+                && shape.fit(row).good() == 0
+                && CellKind.of(row.text(0)) == CellKind.TEXT) {
             return true;
         }
         return shape.hasTypes()

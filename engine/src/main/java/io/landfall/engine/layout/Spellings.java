@@ -117,7 +117,9 @@ final class Spellings {
         // A stray value must not change what release 1.0 stored of the others.
         String sign = holds && decisions.neverWaits() && evidence.hasFewOthers()
                 ? declared
-                : signs.of(numbers, column.source(), holds ? declared : "");
+                : column.type() instanceof ColumnType.Int64
+                        ? signs.ofIntegers(numbers, column.source(), holds ? declared : "")
+                        : signs.of(numbers, column.source(), holds ? declared : "");
         if (!evidence.hasOthers()
                 && evidence.missing.isEmpty()
                 && (sign.isEmpty() || sign.equals(declared))

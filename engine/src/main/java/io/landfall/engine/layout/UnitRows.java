@@ -49,7 +49,7 @@ final class UnitRows {
             return known >= 2 && unknown == 0;
         }
         return (known > 0 && 2 * known >= unknown)
-                || (unknown >= 2
+                || ((unknown > 0 || row.texts().contains("-"))
                         && !shape.identifying().isEmpty()
                         && row.text(shape.identifying().get(0)).isEmpty());
     }

@@ -91,7 +91,7 @@ public final class RowScreen {
             boolean isShort = row.column().isEmpty()
                     && (isAtEdge
                             || misshapen > Math.max(1, asks ? 0 : lastRow / 40)
-                            || !row.rule().equals("columns")
+                            || batch.hasMalformed()
                             || 2 * batch.fieldCount((int) (row.row() - batch.firstRow()))
                                     <= batch.context().fields());
             if (isShort

@@ -2,6 +2,7 @@ package io.landfall.engine.value;
 
 import io.landfall.format.record.Row;
 import java.math.BigDecimal;
+import java.text.Normalizer;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -20,6 +21,9 @@ public record WrittenNumber(String withPoint, String withComma, String symbol) {
 
     /** Reads a text without spaces around it. */
     public static Optional<WrittenNumber> of(String text) {
+        if (!text.isEmpty() && text.charAt(text.length() - 1) >= '０' && text.charAt(text.length() - 1) <= '９') {
+            return of(Normalizer.normalize(text, Normalizer.Form.NFKC));
+        }
         int from = 0;
         int to = text.length() > MAX_LENGTH ? 0 : text.length();
         while (from < to && !isDigit(text.charAt(from))) {

@@ -3,6 +3,7 @@ package io.landfall.engine.fuzz;
 import io.landfall.engine.csv.DelimitedTextFuzz;
 import io.landfall.engine.inspection.ChecksumFileFuzz;
 import io.landfall.engine.inspection.ParameterFileFuzz;
+import io.landfall.engine.layout.LayoutFuzz;
 import io.landfall.engine.validation.NumberParserFuzz;
 import io.landfall.engine.validation.TimeParserFuzz;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.Locale;
 /** What is fuzzed: everything that reads untrusted bytes. */
 enum FuzzTarget {
     TEXT,
+    LAYOUT,
     NUMBER,
     TIME,
     CONTRACT,
@@ -34,6 +36,7 @@ enum FuzzTarget {
     void take(byte[] input) throws IOException {
         switch (this) {
             case TEXT -> DelimitedTextFuzz.take(input);
+            case LAYOUT -> LayoutFuzz.take(input);
             case NUMBER -> NumberParserFuzz.take(input);
             case TIME -> TimeParserFuzz.take(input);
             case CONTRACT -> ContractReaderFuzz.take(input);

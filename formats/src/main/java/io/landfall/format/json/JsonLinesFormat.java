@@ -33,7 +33,10 @@ public final class JsonLinesFormat implements Format {
     @Override
     public RecordReader open(DatasetContract contract, Container container, int entry, Syntax syntax)
             throws IOException {
-        return new JsonLinesReader(TextCharset.json(container.open(entry)), contract);
+        return new JsonLinesReader(
+                TextCharset.json(container.open(entry)),
+                contract,
+                syntax.signs().isEmpty() ? '\n' : syntax.delimiter());
     }
 
     @Override

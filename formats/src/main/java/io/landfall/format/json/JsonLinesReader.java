@@ -31,6 +31,7 @@ public final class JsonLinesReader implements RecordReader {
     private static final int PARSED_BETWEEN_SHAPES = 32;
 
     private final InputStream in;
+    private final byte lineEnd;
     private final RecordBuilder record;
     private final List<String> path;
     private final JsonFactory factory = JsonRecordDecoder.factory();
@@ -51,6 +52,11 @@ public final class JsonLinesReader implements RecordReader {
      * @param in UTF-8 without a byte order mark; closed with this reader
      */
     public JsonLinesReader(InputStream in, DatasetContract contract) {
+        this(in, contract, '\n');
+    }
+
+    JsonLinesReader(InputStream in, DatasetContract contract, char lineEnd) {
+        this.lineEnd = (byte) lineEnd;
         this.in = in;
         this.keepsNumbers = contract.csv().decimalSeparator() == '.';
         this.record = new RecordBuilder(contract, false);
@@ -102,7 +108,7 @@ public final class JsonLinesReader implements RecordReader {
                     return;
                 }
             }
-            int end = EightBytes.indexOf((byte) '\n', block, position, limit);
+            int end = EightBytes.indexOf(lineEnd, block, position, limit);
             line.add(block, position, end - position);
             position = end;
             if (end < limit) {

@@ -48,7 +48,7 @@ public record Row(long line, List<String> cells, boolean misquoted, boolean ende
         return extent;
     }
 
-    /** A text without spaces of any kind and control characters around it. */
+    /** A text without spaces of any kind around it. */
     public static String trimmed(String text) {
         int from = 0;
         int to = text.length();
@@ -63,6 +63,11 @@ public record Row(long line, List<String> cells, boolean misquoted, boolean ende
 
     /** Whether a character shows nothing. */
     public static boolean isSpace(char c) {
-        return c <= ' ' || c == '\u00A0' || (c >= '\u2000' && (c <= '\u200B' || c == '\u202F' || c == '\uFEFF'));
+        return c == ' '
+                || (c >= '\t' && c <= '\r')
+                || c == 0
+                || c == '\032'
+                || c == '\u00A0'
+                || (c >= '\u2000' && (c <= '\u200B' || c == '\u202F' || c == '\uFEFF'));
     }
 }

@@ -1,0 +1,68 @@
+package io.landfall.engine.layout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.reading.LeftOut;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class AnySpellingTest {
+    private static final int TABLES = Integer.getInteger("landfall.tables", 60);
+    private static final int FILES = 8;
+
+    @Test
+    void everyFileOfAFamilyGivesTheSameRowsOrAQuestionWithARightAnswer() throws IOException {
+        int questions = 0;
+        for (int seed = 0; seed < TABLES; seed++) {
+            RandomTable table = new RandomTable(new Random(seed));
+            DatasetContract contract = Reading.draft(Reading.file("clean.csv", Reading.utf8(table.clean())))
+                    .contract();
+            Reading clean = Reading.of(contract, table.clean());
+            assertThat(clean.rows()).as(table.clean()).isEqualTo(table.expected());
+            assertThat(clean.notes()).as(table.clean()).isEmpty();
+            for (int file = 0; file < FILES; file++) {
+                List<String> lines = table.messy();
+                List<Reading> readings = readings(contract, table.encoded(lines), Map.of());
+                questions += readings.size() > 1 ? 1 : 0;
+                assertThat(readings)
+                        .as("seed %d:%n%s", seed, String.join("\n", lines))
+                        .anySatisfy(reading -> {
+                            assertThat(reading.rows()).isEqualTo(table.expected());
+                            assertThat(reading.rejected()).isZero();
+                            assertThat(reading.lines().headerRows()
+                                            + reading.lines().leftOut().stream()
+                                                    .mapToLong(LeftOut::count)
+                                                    .sum()
+                                            + reading.rows().size())
+                                    .isEqualTo(lines.size());
+                        });
+            }
+        }
+        assertThat(questions).isLessThan(TABLES * FILES / 50);
+    }
+
+    /** One reading for each way to answer. */
+    private static List<Reading> readings(DatasetContract contract, byte[] content, Map<String, String> answers)
+            throws IOException {
+        try {
+            return List.of(Reading.of(contract, content, answers));
+        } catch (UnreadableFileException e) {
+            List<Reading> all = new ArrayList<>();
+            for (Choice choice : e.question().map(Question::choices).orElse(List.of())) {
+                Map<String, String> more = new HashMap<>(answers);
+                more.put(e.question().orElseThrow().id(), choice.value());
+                all.addAll(readings(contract, content, more));
+            }
+            return all;
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.landfall.engine.layout;
+
+import static io.landfall.engine.layout.Sales.ASK;
+import static io.landfall.engine.layout.Sales.BODY;
+import static io.landfall.engine.layout.Sales.HEADER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class BodyRowsTest {
+    @Test
+    void accountsForEveryLineAndKeepsTheTitlesAsParameters() throws IOException {
+        Reading reading = Reading.of(
+                ASK,
+                "Sales\nStation: 27612\n\n" + HEADER + ",,pcs,EUR\nCoast\n" + BODY + ",Subtotal,12,1230.75\n-----\n"
+                        + HEADER + "Hills\n" + BODY + ",Total,24,2461.50\n\n* net\n");
+        assertThat(reading.rows()).hasSize(6);
+        assertThat(reading.rejected()).isZero();
+        assertThat(reading.lines().leftOut())
+                .extracting(lines -> lines.kind() + " " + lines.first())
+                .containsExactly(
+                        "TITLE [1, 2]",
+                        "BLANK [3, 18]",
+                        "SEPARATOR [11]",
+                        "REPEATED_HEADER [12]",
+                        "UNITS [5]",
+                        "GROUP_HEADING [6, 13]",
+                        "SUBTOTAL [10]",
+                        "TOTAL [17]",
+                        "FOOTER [19]");
+        assertThat(reading.trial().parameters()).isEqualTo(Map.of("title.1", "Sales", "title.Station", "27612"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "timeout\n" + BODY,
+                "2025-03-04,We",
+                "2025-03-04,West,1\n" + BODY,
+                "2025-03-04,West,1,2,50\n",
+                "soon,West,many,much\n"
+            })
+    void rejectsADoubtfulLineSoThatSomeoneSeesIt(String rest) throws IOException {
+        assertThat(Reading.of(ASK, HEADER + BODY + rest).rejected()).isOne();
+    }
+
+    @Test
+    void completesShortLinesButNotACutOne() throws IOException {
+        Reading reading = Reading.of(ASK, HEADER + "2025-02-01,West,1\n".repeat(2) + BODY + "2025-03-04,West,1");
+        assertThat(reading.rows()).hasSize(5).startsWith("2025-02-01|West|1|");
+        assertThat(reading.rejected()).isOne();
+    }
+
+    @Test
+    void skipsMoreLinesThanABatchHolds() throws IOException {
+        assertThat(Reading.of(ASK, HEADER + BODY + ",,,\n".repeat(2_000) + BODY).rows())
+                .hasSize(6);
+    }
+
+    @Test
+    void refusesColumnsThatChangeTheirOrder() {
+        assertThatThrownBy(() -> Reading.of(ASK, HEADER + BODY + "Day,Shop,Amount,Pieces\n2025-03-04,West,7,1\n"))
+                .hasMessageContaining("line 5");
+    }
+}

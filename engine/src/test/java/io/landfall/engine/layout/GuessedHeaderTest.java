@@ -1,0 +1,33 @@
+package io.landfall.engine.layout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.engine.draft.ContractDraft;
+import java.io.IOException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GuessedHeaderTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Item;In;;Out;~;pcs;sum;pcs;sum~a;1;2;4;3~b;7;5;6;8  | 2 | Item,In pcs,In sum,Out pcs,Out sum
+        Shop,2023,2024~a,5,7~b,6,8                         | 2 | Shop,2023,2024
+        Shop,1,2,3~a,5.5,7.1,2.2~b,6.5,8.1,1.2             | 2 | Shop,1,2,3
+        Station,27612~~name,value~a,1~b,2~c,3              | 3 | name,value
+        name,age,town~Ann,unknown,Ely~Bo,3,Rye~Cy,4,Ayr    | 3 | name,age,town
+        x,y~1,2~lost,lost~3,4~5,6~7,8                      | 5 | x,y
+        No;Name;Sum~1;2;3~1;a;5~2;b;7                      | 2 | No,Name,Sum
+        log,7,a,b~at,u,t~TS,V,°C~,Min,Avg~08:00,1,2~09:00,3,4 | 2 | at,u,t
+        08:00,1,~09:00,3,~10:00,4,5                        | 3 | column_1,column_2,column_3
+        Price~1,5~2,25                                     | 2 | Price
+        Name~Smith, Ann~Jones, Bo                          | 2 | Name
+        word,Wort~open,offen~name,Name                     | 2 | word,Wort
+        """)
+    void findsTheHeaderWithoutAContract(String lines, long rows, String headers) throws IOException {
+        ContractDraft draft = Reading.draft(Reading.file("a.csv", Reading.utf8(lines.replace('~', '\n'))));
+        assertThat(draft.contract().columns()).extracting(Column::source).containsExactly(headers.split(",", -1));
+        assertThat(draft.trial().rows()).isEqualTo(rows);
+        assertThat(draft.waiting()).isEmpty();
+    }
+}

@@ -1,0 +1,47 @@
+package io.landfall.engine.layout;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/** Any bytes are stored with balanced rows, wait with a question, or are refused; and any draft is a valid contract. */
+public final class LayoutFuzz {
+    private static final List<DatasetContract> CONTRACTS = List.of(
+            Sales.ASK,
+            Sales.RELEASE_1,
+            Reading.contract(Sales.COLUMNS.replace("date", "timestamp"), "reading: ask", "csv: {header: false}"),
+            Reading.contract(
+                    Sales.COLUMNS, "csv: {charset: auto, comment: '#', skipLines: 1, trailer: {prefix: Total}}"),
+            Reading.contract(Sales.COLUMNS, "reading: ask", "format: json-lines"));
+
+    private LayoutFuzz() {}
+
+    /** The first byte chooses the contract, or a draft. */
+    public static void take(byte[] input) throws IOException {
+        if (input.length == 0) {
+            return;
+        }
+        int choice = Math.floorMod(input[0] - '0', CONTRACTS.size() + 1);
+        byte[] content = Arrays.copyOfRange(input, 1, input.length);
+        try {
+            Reading.of(
+                    choice < CONTRACTS.size()
+                            ? CONTRACTS.get(choice)
+                            : Reading.draft(Reading.file("any.csv", content)).contract(),
+                    content,
+                    Map.of());
+        } catch (UnreadableFileException e) {
+            int choices =
+                    e.question().map(question -> question.choices().size()).orElse(2);
+            if (e.reason().equals(UnreadableFileException.ALTERED)
+                    || e.explanation().isBlank()
+                    || choices < 2
+                    || choices > 3) {
+                throw new AssertionError(e);
+            }
+        }
+    }
+}
