@@ -69,7 +69,7 @@ public final class Bench implements Closeable {
                             data.contents().rows(),
                             data.contents().bad(),
                             seconds(begin))));
-            runCase(data);
+            runCase(data, benchCase == BenchCase.MESSY ? List.of(ContestantKind.LANDFALL) : order.contestants());
             BenchmarkTable.text(ContestantSummary.of(results), benchCase.word()).forEach(terminal::say);
             terminal.say("");
         }
@@ -92,9 +92,10 @@ public final class Bench implements Closeable {
         }
     }
 
-    private void runCase(CaseData data) throws IOException, InterruptedException, SQLException {
+    private void runCase(CaseData data, List<ContestantKind> contestants)
+            throws IOException, InterruptedException, SQLException {
         Agreement agreement = new Agreement(data.contents());
-        List<ContestantKind> turn = new ArrayList<>(order.contestants());
+        List<ContestantKind> turn = new ArrayList<>(contestants);
         for (int run = 0; run <= order.runs(); run++) {
             for (ContestantKind kind : turn) {
                 RunResult result = runOne(data, kind, run, agreement);
@@ -104,7 +105,7 @@ public final class Bench implements Closeable {
             Collections.reverse(turn); // so that no contestant always runs after the same one
         }
         if (order.flame()) {
-            for (ContestantKind kind : order.contestants()) {
+            for (ContestantKind kind : contestants) {
                 profile(data, kind);
             }
         }

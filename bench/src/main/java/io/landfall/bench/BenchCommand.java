@@ -47,7 +47,8 @@ final class BenchCommand implements Callable<Integer> {
             paramLabel = "name",
             defaultValue = "big,mid,small,wide",
             description = "big (1 x 1 GB), mid (200 x 5 MB), small (20,000 x 5 KB), wide (1 GB with 300 channels),"
-                    + " people and trades (200 MB each), or several with commas (default: ${DEFAULT-VALUE}).")
+                    + " people and trades (200 MB each), messy (big with a title, semicolons and a total row;"
+                    + " only landfall runs it), or several with commas (default: ${DEFAULT-VALUE}).")
     private List<String> cases = List.of();
 
     @Option(
@@ -117,7 +118,7 @@ final class BenchCommand implements Callable<Integer> {
         for (String name : cases) {
             chosen.add(BenchCase.named(name)
                     .orElseThrow(() -> Refusal.wrongInput("--case " + Terminal.plain(name)
-                            + ": there is no such case; there are big, mid, small, wide, people, trades")));
+                            + ": there is no such case; there are big, mid, small, wide, people, trades, messy")));
         }
         return new ArrayList<>(chosen);
     }

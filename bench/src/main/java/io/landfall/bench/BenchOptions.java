@@ -45,6 +45,9 @@ public record BenchOptions(
             throw Refusal.wrongInput(
                     "--sql: only duckdb and landfall carry out SQL; add --contestants duckdb,landfall");
         }
+        if (cases.contains(BenchCase.MESSY) && !contestants.contains(ContestantKind.LANDFALL)) {
+            throw Refusal.wrongInput("--case messy: only landfall reads it; add it to --contestants");
+        }
         if (!(scale >= 0.0001 && scale <= 100)) {
             throw Refusal.wrongInput("--scale " + scale + ": must be 0.0001 to 100");
         }

@@ -9,6 +9,8 @@ import java.util.Optional;
 public enum BenchCase {
     /** One long, narrow file. */
     BIG("sensors", 1, 1_000_000_000L, "big: 1 file of 1 GB"),
+    /** The rows of {@link #BIG} with a title, semicolons and a total row, under the same contract. Only Landfall reads it. */
+    MESSY("sensors", 1, 1_000_000_000L, "messy: big with a title, semicolons and a total row"),
     /** Many files of ordinary size. */
     MID("sensors", 200, 5_000_000L, "mid: 200 files of 5 MB"),
     /** Very many tiny files. */

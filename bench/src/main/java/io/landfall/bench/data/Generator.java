@@ -51,9 +51,13 @@ public final class Generator {
             try (OutputStream out = Files.newOutputStream(file)) {
                 SampleTable.Content content = table.write(out, seed * 1_000_003 + f, Long.MAX_VALUE, fileBytes);
                 rows += content.rows();
-                bytes += content.bytes();
+
                 content.rejects().forEach((rule, count) -> rejects.merge(rule, count, Long::sum));
             }
+            if (benchCase == BenchCase.MESSY) {
+                MessyFile.rewrite(file);
+            }
+            bytes += Files.size(file);
         }
         CaseData made = new CaseData(
                 folder,

@@ -11,6 +11,11 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.util.List;
@@ -44,6 +49,27 @@ class GeneratorTest {
     }
 
     @Test
+    void framesTheRowsOfBigWithATitleAndARightTotal() throws IOException, SQLException {
+        Path big =
+                new Generator(folder).data(BenchCase.BIG, 0.0001, SEED).files().get(0);
+        Path messy = new Generator(folder)
+                .data(BenchCase.MESSY, 0.0001, SEED)
+                .files()
+                .get(0);
+        String sql =
+                "SELECT sum(try_cast(temperature AS DECIMAL(9,2))) || ';' || sum(try_cast(humidity AS DECIMAL(9,2)))"
+                        + " FROM read_csv('" + big + "', all_varchar = true)";
+        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
+                Statement statement = connection.createStatement();
+                ResultSet sums = statement.executeQuery(sql)) {
+            sums.next();
+            assertThat(messy)
+                    .hasContent("Readings of all sensors\n\n"
+                            + Files.readString(big).replace(',', ';') + "Total;;;;" + sums.getString(1) + ";;\n");
+        }
+    }
+
+    @Test
     void makesDataOnce() throws IOException {
         CaseData made = new Generator(folder).data(BenchCase.BIG, 0.0001, SEED);
         Files.writeString(made.files().get(0), "touched");
@@ -55,7 +81,7 @@ class GeneratorTest {
     }
 
     @ParameterizedTest
-    @EnumSource(BenchCase.class)
+    @EnumSource(names = "MESSY", mode = EnumSource.Mode.EXCLUDE)
     void knowsHowManyRowsAndBytesItMade(BenchCase benchCase) throws IOException {
         CaseData data = new Generator(folder).data(benchCase, 0.001, SEED);
 
@@ -138,7 +164,7 @@ class GeneratorTest {
     }
 
     @ParameterizedTest
-    @EnumSource(BenchCase.class)
+    @EnumSource(names = "MESSY", mode = EnumSource.Mode.EXCLUDE)
     void hasTheColumnsOfItsContractInTheirOrder(BenchCase benchCase) throws IOException {
         CaseData data = new Generator(folder).data(benchCase, 0.0001, SEED);
 
