@@ -107,11 +107,12 @@ tests:
         expr: count by (alertname) (ALERTS{alertstate="firing"})
         exp_samples:
           - {labels: '{alertname="FileWaits"}', value: 1}
-  - name: two files failed, and an hour has passed
+  - name: two files failed and one asks, and an hour has passed
     interval: 1m
     input_series:
       - {series: 'flink_jobmanager_numRunningJobs', values: '1x300'}
       - {series: 'flink_taskmanager_job_task_operator_user_landfall_dataset_stage_files{dataset="trades", stage="failed"}', values: '0x9 2x300'}
+      - {series: 'flink_taskmanager_job_task_operator_user_landfall_dataset_stage_files{dataset="trades", stage="asking"}', values: '0x9 1x300'}
       - {series: 'flink_taskmanager_job_task_operator_user_landfall_dataset_stage_files{dataset="trades", stage="sealed"}', values: '0+1x300'}
     promql_expr_test:
       - eval_time: 9m
@@ -121,6 +122,7 @@ tests:
         expr: count by (alertname) (ALERTS{alertstate="firing"})
         exp_samples:
           - {labels: '{alertname="FilesFail"}', value: 1}
+          - {labels: '{alertname="FilesAsk"}', value: 1}
       - eval_time: 75m
         expr: count by (alertname) (ALERTS{alertstate="firing"})
         exp_samples: []

@@ -44,6 +44,13 @@ groups:
         annotations:
           summary: 'Files of {{ $labels.dataset }} failed in the last hour.'
           action: 'The chat has the reason of each, in words for its sender.'
+      - alert: FilesAsk
+        expr: 'sum by (dataset) (increase(flink_taskmanager_job_task_operator_user_landfall_dataset_stage_files{stage="asking"}[1h])) > 0'
+        for: 0m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Files of {{ $labels.dataset }} raised a question in the last hour.'
+          action: 'Their rows do not count until someone answers: in the chat, on the page, or with `./landfall answer`.'
       - alert: FilesOversized
         expr: 'sum by (dataset) (increase(flink_taskmanager_job_task_operator_user_landfall_dataset_oversizedFiles[1h])) > 0'
         for: 0m

@@ -1,4 +1,5 @@
 @import io.landfall.bot.person.Person
+@import io.landfall.bot.file.Asked
 @import io.landfall.bot.file.FileView
 @import io.landfall.bot.text.Texts
 @import io.landfall.bot.report.Reports
@@ -10,6 +11,8 @@
 @param Person person
 @param FileView file
 @param String remark
+@param Optional<Asked> asked
+@param long sharing
 @param List<FileView> generations
 @param Optional<FileView> successor
 @param List<Reports.Made> reports
@@ -17,7 +20,12 @@
   <p class="back"><a href="/">${texts.get("files")}</a></p>
   <h1><bdi>${file.file().name()}</bdi></h1>
   <p class="${file.state()}"><span class="state">${texts.get("state." + file.state())}</span> ${file.dataset()}@if(file.bytes() > 0) · ${texts.bytes(file.bytes())}@endif</p>
-  @if(!file.message().isEmpty())
+  @if(asked.isPresent())
+    @template.question(texts = texts, asked = asked.get())
+    @if(sharing > 1)
+      <p><a href="/questions">${texts.get("question.shared", sharing)}</a></p>
+    @endif
+  @elseif(!file.message().isEmpty())
     <p class="message">${List.of("waiting", "proposed").contains(file.state()) ? texts.get("waits-for") + " " : ""}${texts.said(file.message())}</p>
   @endif
   @if(!remark.isEmpty() && successor.isEmpty())
@@ -76,6 +84,14 @@
       <p><a href="/rows/${file.file().dataset()}/${file.file().fileId()}/${file.file().generation()}">${texts.get("show")}</a></p>
     </section>
   @endif
+  @if(!file.reading().lines().isEmpty())
+    <h2>${texts.get("reading")}</h2>
+    <ul>
+      @for(var line : file.reading().lines())
+        <li>${texts.said(line)}</li>
+      @endfor
+    </ul>
+  @endif
   @if(!file.notes().isEmpty())
     <h2>${texts.get("notes")}</h2>
     <ul>
@@ -118,10 +134,15 @@
       <button class="danger" data-post="/files/${file.file().key()}/fail" data-ask="${texts.get("fail.why")}">${texts.get("fail")}</button>
     </p>
   @endif
-  @if(successor.isEmpty() && List.of("stored", "partly", "empty", "failed").contains(file.state()))
+  @if(successor.isEmpty() && List.of("stored", "partly", "empty", "failed", "asking").contains(file.state()))
     <h2>${texts.get("actions")}</h2>
     <p class="actions">
       <button data-post="/files/${file.file().key()}/reprocess">${texts.get("reprocess")}</button>
+      @if(file.reading().answered())
+        @for(String scope : List.of("file", "all"))
+          <button data-post="/files/${file.file().key()}/answer/reopen-${scope}" data-then="/questions">${texts.get("question.reopen." + scope)}</button>
+        @endfor
+      @endif
       <button class="danger" data-post="/files/${file.file().key()}/withdraw" data-ask="${texts.get("withdraw.why")}">${texts.get("withdraw")}</button>
     </p>
   @endif

@@ -11,6 +11,7 @@
 @param Person person
 @param List<FileView> files
 @param FileList list
+@param long asking
 @param Map<FileGroup, Integer> counts
 @param Map<String, String> arrived
 @param List<Dataset> datasets
@@ -28,6 +29,9 @@
     <label class="button">${texts.get("upload.choose")}<input id="chosen" type="file" multiple></label>
     <span class="hint">${texts.get("upload.drop")}</span>
   </section>
+  @if(asking > 0)
+    <p class="message"><a href="/questions">${texts.get("questions.waiting", asking)}</a></p>
+  @endif
   <div class="filter">
     <nav class="groups" aria-label="${texts.get("groups")}">
       @for(FileGroup each : FileGroup.values())
@@ -66,7 +70,7 @@
                 <small><a href="/datasets/${file.file().dataset()}">${texts.get("proposal.review")}</a></small>
               @elseif(file.state().equals("waiting"))
                 <small>${texts.get("waits-for")} <bdi>${texts.said(file.message())}</bdi></small>
-              @elseif(file.state().equals("failed"))
+              @elseif(List.of("failed", "asking").contains(file.state()))
                 <small><bdi>${texts.said(file.message())}</bdi></small>
               @endif</td>
             <td class="number">${file.rows().read() > 0 ? texts.number(file.rows().stored()) : ""}</td>

@@ -14,11 +14,14 @@
     ${texts.get("proposal.accepts", proposed.passing(), proposed.rows())}</p>
   @if(!proposed.questions().isEmpty())
     <form class="questions" data-send="/datasets/${proposed.dataset()}/propose">
-      @for(ProposedContract.Question question : proposed.questions())
+      <%-- One open question at a time, since the next may depend on its answer. --%>
+      @for(int i = 0; i <= proposed.answered() && i < proposed.questions().size(); i++)
+        !{ProposedContract.Question question = proposed.questions().get(i);}
         <label><span><bdi>${texts.said(question.coded())}</bdi></span>
           <select name="answer" data-submit>
+            @if(i == proposed.answered())<option value="" selected>${texts.get("proposal.choose")}</option>@endif
             @for(int place = 0; place < question.answers().size(); place++)
-              <option value="${place}" selected="${place == question.chosen()}">${texts.said(question.codedAnswers().get(place))}</option>
+              <option value="${place}" selected="${i < proposed.answered() && place == question.chosen()}">${texts.said(question.codedAnswers().get(place))}</option>
             @endfor
           </select></label>
       @endfor
@@ -34,7 +37,7 @@
   @endif
   <h2>${texts.get("proposal.rows")}</h2>
   @template.table(texts = texts, sample = proposed.sample())
-  <p class="actions"><button class="main" data-post="/datasets/${proposed.dataset()}/accept" data-then="/?dataset=${proposed.dataset()}">${texts.get("accept")}</button></p>
+  <p class="actions"><button class="main" data-post="/datasets/${proposed.dataset()}/accept" data-confirm="${proposed.answered() < proposed.questions().size() ? texts.get("proposal.open") : ""}" data-then="/?dataset=${proposed.dataset()}">${texts.get("accept")}</button></p>
   <h2>${texts.get("columns")}</h2>
   @template.columns(texts = texts, contract = contract, rename = "/datasets/" + proposed.dataset() + "/propose")
   <details><summary>${texts.get("document")}</summary><pre>${proposed.yaml()}</pre></details>

@@ -22,6 +22,7 @@ import io.landfall.bot.event.EventReaction;
 import io.landfall.bot.event.LastSeen;
 import io.landfall.bot.event.TakeEvents;
 import io.landfall.bot.file.AgainButton;
+import io.landfall.bot.file.AnswerButton;
 import io.landfall.bot.file.DetailsButton;
 import io.landfall.bot.file.Digests;
 import io.landfall.bot.file.FileNotifier;
@@ -29,6 +30,8 @@ import io.landfall.bot.file.FilePages;
 import io.landfall.bot.file.FileReportButton;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.file.FilesCommand;
+import io.landfall.bot.file.OpenQuestions;
+import io.landfall.bot.file.QuestionsCommand;
 import io.landfall.bot.file.RejectsButton;
 import io.landfall.bot.file.WaitingFiles;
 import io.landfall.bot.incoming.AnswerUpdates;
@@ -131,12 +134,14 @@ final class Bot implements AutoCloseable {
         CommandRecords records = new CommandRecords(clock);
         PendingCommands pending = new PendingCommands(messages, events, records, clock);
         this.digests = new Digests(database, files, datasets, chats, messages);
+        OpenQuestions questions = new OpenQuestions(datasets, chats, messages);
         PausedDatasets paused = new PausedDatasets();
         Reports reports = new Reports();
         List<BotCommand> explained = new ArrayList<>(List.of(
                 new StartCommand(datasets, chats),
                 new BotStatusCommand(files, new Mounts(), new Services(), paused, lastSeen, clock),
                 new FilesCommand(files, datasets, messages),
+                new QuestionsCommand(files, questions, messages),
                 new ReportCommand(datasets, messages, pending, clock),
                 new MessagesCommand(datasets, chats, messages),
                 new LanguageCommand(messages)));
@@ -157,6 +162,7 @@ final class Bot implements AutoCloseable {
                 new DetailsButton(files, messages),
                 new FileReportButton(files, reports, deliveries),
                 new AgainButton(files, pending, messages),
+                new AnswerButton(files, pending, messages),
                 new AcceptButton(pending, messages),
                 new PersonButton(persons, records, messages)));
         buttons.addAll(withButtons(commands));
@@ -169,7 +175,7 @@ final class Bot implements AutoCloseable {
                 changes,
                 webCommands,
                 Pages.language(),
-                new FilePages(database, files, datasets, reports, webCommands, settings.eraseAfter()),
+                new FilePages(database, files, questions, datasets, reports, webCommands, settings.eraseAfter()),
                 new SamplePages(webCommands, hdfs),
                 new RejectPages(webCommands, hdfs),
                 new Uploads(inbox, webCommands),
@@ -178,7 +184,8 @@ final class Bot implements AutoCloseable {
                 new TablePages(settings.rows()),
                 new ReportPages(database, reports, datasets, new OutboxDocuments(settings.outbox()), webCommands),
                 new SystemPage(database, clock, settings.tools(), messages, mails, webCommands));
-        FileNotifier fileNotifier = new FileNotifier(files, digests, datasets, chats, messages, settings.eraseAfter());
+        FileNotifier fileNotifier =
+                new FileNotifier(files, digests, questions, datasets, chats, messages, settings.eraseAfter());
         this.waitingFiles = new WaitingFiles(database, files, inbox, fileNotifier);
         List<EventReaction> reactions = List.of(
                 changes,

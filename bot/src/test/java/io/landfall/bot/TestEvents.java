@@ -11,6 +11,8 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -235,5 +237,42 @@ public final class TestEvents {
                 BEGIN.plusSeconds(second),
                 type.sequence(),
                 data);
+    }
+
+    /** The file waits until someone says how its dates begin. */
+    public static StageEvent asks(FileRef file) {
+        List<String> columns = List.of("Station", "Rain, mm", "Wind", "Day");
+        Question question = new Question(
+                Question.Kind.DATE_ORDER,
+                "day",
+                "1f",
+                Message.text("how does 01/02/2026 begin?"),
+                List.of(
+                        new Question.Choice(
+                                "DMY",
+                                Message.text("with the day"),
+                                columns,
+                                List.of(
+                                        List.of("<b>A1", "3.5", "NW", "2026-02-01"),
+                                        List.of("A2", "0", "W", "2026-02-03"))),
+                        new Question.Choice(
+                                "MDY",
+                                Message.text("with the month"),
+                                columns,
+                                List.of(
+                                        List.of("<b>A1", "3.5", "NW", "2026-01-02"),
+                                        List.of("A2", "0", "W", "2026-03-02"))),
+                        new Question.Choice(Question.REFUSE, Message.text("refuse the file"))));
+        return StageEvent.ofFile(
+                file,
+                BEGIN.plusMillis(700),
+                new EventData.FileFailed(
+                        file,
+                        "landing",
+                        Question.REASON,
+                        question.text().english(),
+                        question.text(),
+                        Optional.of(question),
+                        Optional.empty()));
     }
 }

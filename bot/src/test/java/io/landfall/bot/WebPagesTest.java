@@ -7,6 +7,7 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.message.Message;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
@@ -80,6 +82,44 @@ class WebPagesTest {
                 .contains("&lt;b&gt;date&lt;/b&gt;")
                 .doesNotContain("<b>date");
         assertThat(get("/files/none").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void showsAQuestionOnceWithTheRowsOfEachAnswerAndThenHowTheFileWasRead() throws Exception {
+        FileRef file = TestEvents.file("a.csv");
+        bot.take(List.of(TestEvents.asks(file), TestEvents.asks(TestEvents.file("b.csv"))));
+
+        assertThat(get("/?show=attention").body())
+                .contains("2 files wait for an answer", "a.csv")
+                .doesNotContain("not taken");
+        assertThat(get("/questions", "Accept-Language", "ru").body())
+                .containsOnlyOnce("01/02/2026")
+                .contains("2 файла ждут ответа", "&lt;b&gt;A1", "2026-02-01", "2026-01-02", "/answer/1-all-lasting")
+                .doesNotContain("2-all-lasting");
+        assertThat(get("/files/" + file.key()).body()).contains("/answer/0-file", "Answer for all 2 files", "Withdraw");
+
+        FileRef next = new FileRef(file.dataset(), file.fileId(), 2, file.name());
+        FileReading reading =
+                new FileReading(List.of(Message.of("layout.header").with("line", 4)), true);
+        bot.take(List.of(
+                StageEvent.ofFile(
+                        next,
+                        TestEvents.BEGIN,
+                        new EventData.FileValidated(
+                                next,
+                                TestEvents.ROWS,
+                                Map.of(),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                Optional.of(reading))),
+                TestEvents.sealed(next)));
+
+        assertThat(get("/files/" + file.key()).body())
+                .contains("Version 2 has taken its place")
+                .doesNotContain("/answer/");
+        assertThat(get("/files/" + next.key(), "Accept-Language", "ru").body())
+                .contains("заголовок в строке 4", "/answer/reopen-all");
     }
 
     @Test

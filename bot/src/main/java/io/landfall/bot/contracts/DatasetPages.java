@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The datasets with their contracts in words, and the proposed ones with their first rows and open questions. */
 public final class DatasetPages implements WebFeature {
@@ -72,7 +73,9 @@ public final class DatasetPages implements WebFeature {
                                     "dataset",
                                     dataset(context),
                                     "answers",
-                                    String.join(",", context.formParams("answer")))
+                                    context.formParams("answer").stream()
+                                            .takeWhile(place -> !place.isEmpty())
+                                            .collect(Collectors.joining(",")))
                             : Map.of("dataset", dataset(context), "rename", column + "=" + context.formParam("name")));
         });
     }

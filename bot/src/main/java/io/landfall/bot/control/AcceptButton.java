@@ -4,12 +4,24 @@ import io.landfall.bot.command.ButtonAction;
 import io.landfall.bot.command.ButtonCall;
 import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.outgoing.Button;
+import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.person.Role;
+import io.landfall.bot.text.HtmlText;
+import io.landfall.bot.text.Texts;
+import io.landfall.contract.answer.ProposalQuestion;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.text.UntrustedText;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** The button under a file that waits for a contract: accepts the proposed one. */
+/** The button under a file that waits for a contract: accepts the proposed one. Its open questions come first, with further buttons. */
 public final class AcceptButton implements ButtonAction {
+    private static final int MAX_LABEL_LENGTH = 60;
+
     private final PendingCommands commands;
     private final OutgoingMessages messages;
 
@@ -31,14 +43,40 @@ public final class AcceptButton implements ButtonAction {
 
     @Override
     public String press(Transaction transaction, ButtonCall press) {
-        String dataset = press.argument();
+        String[] parts = press.argument().split(":", 2);
+        Optional<Map<String, String>> arguments = parts.length == 1
+                ? Optional.of(Map.of("dataset", parts[0], "ask", "true"))
+                : commands.find(transaction, parts[1])
+                        .flatMap(published ->
+                                ProposalQuestion.in(published.command().message()))
+                        .map(question -> parts[0].matches("[0-9]")
+                                ? question.answer(Integer.parseInt(parts[0]))
+                                : Map.of("dataset", question.dataset()));
+        if (arguments.isEmpty()) {
+            return press.texts().get("old-button");
+        }
         CommandCall asked = press.asCommand();
-        PendingCommand command = PendingCommand.of("/" + word() + " " + dataset);
+        PendingCommand command =
+                PendingCommand.of("/" + word() + " " + arguments.get().get("dataset"));
         messages.put(
                 transaction,
                 asked.messageKey(),
                 press.chatId(),
-                commands.publish(transaction, asked, word(), Map.of("dataset", dataset), command));
+                commands.publish(transaction, asked, word(), arguments.get(), command));
         return "";
+    }
+
+    /** The message for a command that was refused with a question; its buttons name that command. */
+    static Content.Text asking(String commandId, ProposalQuestion question, Texts texts) {
+        HtmlText text =
+                new HtmlText(texts).text("❓ ").name(question.dataset()).line().sentence(question.text());
+        List<List<Button>> buttons = new ArrayList<>();
+        for (Message choice : question.choices()) {
+            buttons.add(List.of(new Button(
+                    UntrustedText.line(texts.said(choice), MAX_LABEL_LENGTH),
+                    "accept:" + buttons.size() + ":" + commandId)));
+        }
+        buttons.add(List.of(new Button(texts.get("proposal.leave-open"), "accept:-:" + commandId)));
+        return new Content.Text(text.markup(), buttons, false);
     }
 }

@@ -65,7 +65,8 @@ enum JobVerb {
      */
     Optional<Map<String, String>> arguments(List<String> words, FileName file) {
         return switch (form) {
-            case DATASET -> words.isEmpty() ? Optional.of(Map.of()) : Optional.empty();
+            case DATASET ->
+                words.isEmpty() ? Optional.of(this == ACCEPT ? Map.of("ask", "true") : Map.of()) : Optional.empty();
             case FILES -> files(words, file);
             case REASON ->
                 words.size() < 2

@@ -9,6 +9,7 @@ import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.person.CommandRecords;
 import io.landfall.bot.person.Role;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.answer.ProposalQuestion;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
@@ -93,7 +94,13 @@ public final class PendingCommands {
             PendingCommand changed = change.apply(published.command());
             transaction.update("update chat_command set body = ? where command_id = ?", json(changed), commandId);
             Texts texts = messages.texts(transaction, published.chatId());
-            messages.put(transaction, published.messageKey(), published.chatId(), Content.Text.of(changed.html(texts)));
+            messages.put(
+                    transaction,
+                    published.messageKey(),
+                    published.chatId(),
+                    ProposalQuestion.in(changed.message())
+                            .map(question -> AcceptButton.asking(commandId, question, texts))
+                            .orElseGet(() -> Content.Text.of(changed.html(texts))));
         });
     }
 

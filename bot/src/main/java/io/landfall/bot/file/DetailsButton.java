@@ -37,7 +37,10 @@ public final class DetailsButton implements ButtonAction {
                 new MessageRequest(
                         "answer:" + press.key(),
                         press.chatId(),
-                        Content.Text.of(DetailsText.of(state.get(), press.texts())),
+                        new Content.Text(
+                                DetailsText.of(state.get(), press.texts()),
+                                FileText.answerButtons(state.get(), press.texts()),
+                                false),
                         Optional.of(press.messageKey())));
         return "";
     }

@@ -2,6 +2,7 @@ package io.landfall.bot.file;
 
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.ledger.FileReading;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,6 +19,13 @@ final class DetailsText {
                 new HtmlText(texts).text("🔎 ").name(state.file().name()).line();
         text.line();
         writeTimes(text, state, texts);
+        state.reading()
+                .map(FileReading::lines)
+                .filter(lines -> !lines.isEmpty())
+                .ifPresent(lines -> {
+                    text.line().bold(texts.get("reading")).line();
+                    FileText.writeNotes(text, lines, MOST_NOTES);
+                });
         if (!state.rejects().isEmpty()) {
             text.line().bold(texts.get("rejects")).line();
             RuleText.write(text, state.rejects(), MOST_RULES, texts);
@@ -26,7 +34,11 @@ final class DetailsText {
             text.line().bold(texts.get("notes")).line();
             FileText.writeNotes(text, state.notes(), MOST_NOTES);
         }
+        state.question()
+                .ifPresent(question ->
+                        text.line().text("❓ ").sentence(question.text()).line());
         state.failed()
+                .filter(failure -> failure.question().isEmpty())
                 .ifPresent(failure -> text.line()
                         .say(
                                 state.isDuplicate() ? "details.duplicate" : "details.failed",

@@ -21,6 +21,7 @@ final class DigestText {
      * @param datasets of the files
      * @param stored how many of them are stored
      * @param working how many are on their way
+     * @param asking how many wait for an answer
      * @param failed how many were not taken
      * @param rowsStored stored rows of all
      * @param rowsRejected rejected rows of all
@@ -31,6 +32,7 @@ final class DigestText {
             long all,
             long stored,
             long working,
+            long asking,
             long failed,
             long rowsStored,
             long rowsRejected,
@@ -43,6 +45,9 @@ final class DigestText {
      * @param reports how many of the files have reports
      */
     static Content.Text of(Files files, UnaryOperator<String> title, int reports, Texts texts) {
+        if (files.all() == 0) {
+            return Content.Text.of(texts.get("question.closed"));
+        }
         HtmlText text = new HtmlText(texts)
                 .text(files.working() > 0 ? "⏳ " : files.attention().isEmpty() ? "✅ " : "⚠️ ")
                 .bold(texts.get("digest", files.all()))
@@ -52,8 +57,9 @@ final class DigestText {
                 .line();
         write(text, "digest.stored", files.stored());
         write(text, "digest.working", files.working());
+        write(text, "digest.asking", files.asking());
         write(text, "digest.failed", files.failed());
-        write(text, "digest.skipped", files.all() - files.stored() - files.working() - files.failed());
+        write(text, "digest.skipped", files.all() - files.stored() - files.working() - files.asking() - files.failed());
         text.line().say("digest.rows", files.rowsStored(), files.rowsRejected()).line();
         if (reports > 0) {
             text.say("digest.reports", reports).line();

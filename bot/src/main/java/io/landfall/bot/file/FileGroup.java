@@ -7,7 +7,8 @@ public enum FileGroup {
     /** All. */
     ALL("stage <> 'WENT_ON'"),
     /** Those that someone should look at: they wait, have failed, or have rejected rows. */
-    ATTENTION("(stage in ('WAITING', 'FAILED') or (stage = 'SEALED' and (rows_quarantined > 0 or rows_stored = 0)))"),
+    ATTENTION(
+            "(stage in ('WAITING', 'ASKING', 'FAILED') or (stage = 'SEALED' and (rows_quarantined > 0 or rows_stored = 0)))"),
     /** Those that are being processed. */
     WORKING("stage in ('ARRIVED', 'LANDED', 'VALIDATED', 'PREPROCESSED')"),
     /** Those of which rows are stored. */

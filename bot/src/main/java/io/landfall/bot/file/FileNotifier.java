@@ -23,6 +23,7 @@ public final class FileNotifier implements EventReaction {
 
     private final FileStates files;
     private final Digests digests;
+    private final OpenQuestions questions;
     private final Datasets datasets;
     private final Chats chats;
     private final OutgoingMessages messages;
@@ -32,12 +33,14 @@ public final class FileNotifier implements EventReaction {
     public FileNotifier(
             FileStates files,
             Digests digests,
+            OpenQuestions questions,
             Datasets datasets,
             Chats chats,
             OutgoingMessages messages,
             Duration eraseAfter) {
         this.files = files;
         this.digests = digests;
+        this.questions = questions;
         this.datasets = datasets;
         this.chats = chats;
         this.messages = messages;
@@ -57,7 +60,7 @@ public final class FileNotifier implements EventReaction {
     private void update(Transaction transaction, FileRef file, StageEvent event) {
         Optional<FileState> known = files.find(transaction, file.key());
         FileState state = known.orElse(FileState.of(file)).apply(event);
-        if (CONCERN_OTHERS.contains(event.type())) {
+        if (CONCERN_OTHERS.contains(event.type()) || (known.isEmpty() && file.generation() > 1)) {
             for (FileState other : files.generations(transaction, file.fileId())) {
                 if (other.file().generation() != file.generation()) {
                     state = state.beside(other);
@@ -80,6 +83,11 @@ public final class FileNotifier implements EventReaction {
     /** Keeps a state, and shows it in the chats that were subscribed when it happened. */
     void show(Transaction transaction, FileState state, Instant happened) {
         files.keep(transaction, state);
+        showMessage(transaction, state, happened);
+        questions.update(transaction, state, happened);
+    }
+
+    private void showMessage(Transaction transaction, FileState state, Instant happened) {
         boolean isQuiet = state.file().wasCollected() && state.failed().isEmpty();
         if (isQuiet || digests.change(transaction, state.file())) {
             return;

@@ -8,6 +8,7 @@ import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.report.Reports;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.web.Pages;
+import io.landfall.bot.web.Visitors;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.layout.FileRef;
@@ -35,6 +36,7 @@ public final class FilePages implements WebFeature {
 
     private final Database database;
     private final FileStates files;
+    private final OpenQuestions questions;
     private final Datasets datasets;
     private final Reports reports;
     private final WebCommands commands;
@@ -44,12 +46,14 @@ public final class FilePages implements WebFeature {
     public FilePages(
             Database database,
             FileStates files,
+            OpenQuestions questions,
             Datasets datasets,
             Reports reports,
             WebCommands commands,
             Duration eraseAfter) {
         this.database = database;
         this.files = files;
+        this.questions = questions;
         this.datasets = datasets;
         this.reports = reports;
         this.commands = commands;
@@ -61,6 +65,22 @@ public final class FilePages implements WebFeature {
         routes.get("/", this::list);
         routes.get("/files/{key}", this::one);
         routes.post("/files/{key}/{verb}", this::change);
+        routes.get("/questions", this::openQuestions);
+        routes.post("/files/{key}/answer/{action}", this::answer);
+    }
+
+    private void openQuestions(Context context) {
+        List<Asked> open =
+                database.inTransaction(transaction -> questions.oldest(transaction, Visitors.of(context), PAGE));
+        Pages.show(context, "questions", Map.of("questions", open, "datasets", datasets));
+    }
+
+    private void answer(Context context) throws IOException, InterruptedException {
+        String action = context.pathParam("action");
+        commands.answer(
+                context,
+                AnswerButton.verb(action),
+                AnswerButton.arguments(state(context), action).orElseThrow(() -> new NotFoundResponse(action)));
     }
 
     private void list(Context context) {
@@ -82,6 +102,8 @@ public final class FilePages implements WebFeature {
                         page.subList(0, Math.min(PAGE, page.size())),
                         "list",
                         new FileList(group, dataset, from, page.size() > PAGE ? from + PAGE : 0),
+                        "asking",
+                        database.inTransaction(questions::waiting),
                         "counts",
                         sums(counts, dataset),
                         "arrived",
@@ -129,7 +151,8 @@ public final class FilePages implements WebFeature {
                         .map(other -> FileView.of(other, datasets))
                         .toList();
         Optional<FileView> successor = generations.stream()
-                .filter(other -> other.file().generation() > file.generation() && FINAL.contains(other.state()))
+                .filter(other -> other.file().generation() > file.generation()
+                        && (state.wentOn() || FINAL.contains(other.state())))
                 .findFirst();
         Pages.show(
                 context,
@@ -137,6 +160,12 @@ public final class FilePages implements WebFeature {
                 Map.of(
                         "remark",
                         remark(state, Pages.texts(context)),
+                        "asked",
+                        Asked.of(state),
+                        "sharing",
+                        database.inTransaction(transaction -> questions.sharedBy(transaction, state))
+                                .map(Asked::count)
+                                .orElse(0L),
                         "successor",
                         successor,
                         "file",

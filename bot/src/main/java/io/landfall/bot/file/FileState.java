@@ -5,9 +5,11 @@ import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -58,6 +60,9 @@ record FileState(
 
     /** It waits to be taken. */
     static final String WAITING = "WAITING";
+
+    /** It waits for an answer. */
+    static final String ASKING = "ASKING";
 
     /** It waited, and no longer does. */
     static final String WAIT_ENDED = "WAIT_ENDED";
@@ -192,6 +197,9 @@ record FileState(
         if (other.withdrawn.isPresent() && other.withdrawn.get().file().generation() > file.generation()) {
             return withdrawn(other.withdrawn);
         }
+        if (openQuestion().isPresent() && other.file().generation() > file.generation() && !other.times.isEmpty()) {
+            return with(waiting, Optional.of(other.file().generation()));
+        }
         boolean isTaken = waiting.isPresent()
                 && other.time(EventType.FILE_ARRIVED)
                         .filter(taken -> !taken.isBefore(waiting.get().since()))
@@ -267,8 +275,28 @@ record FileState(
         return with(waiting.map(known -> new Waiting(known.since(), known.reason(), end)), wentOnAs);
     }
 
-    /** Whether nothing happened to this generation but that it was expected, and the file got another. */
+    /** What it was closed with, answered or not. */
+    Optional<Question> question() {
+        return failed.flatMap(EventData.FileFailed::question);
+    }
+
+    /** The question whose answer it waits for. */
+    Optional<Question> openQuestion() {
+        return question().filter(any -> !wentOn());
+    }
+
+    /** How it was read. */
+    Optional<FileReading> reading() {
+        return validated
+                .flatMap(EventData.FileValidated::reading)
+                .or(() -> failed.flatMap(EventData.FileFailed::reading));
+    }
+
+    /** Whether this generation was only expected or only asked a question, and the file got another. */
     boolean wentOn() {
+        if (question().isPresent()) {
+            return wentOnAs.filter(next -> next > file.generation()).isPresent();
+        }
         return wentOnAs.isPresent() && sealed.isEmpty() && failed.isEmpty() && !passed(FileStage.ARRIVED);
     }
 
@@ -332,6 +360,9 @@ record FileState(
         }
         if (sealed.isPresent()) {
             return SEALED;
+        }
+        if (question().isPresent()) {
+            return wentOn() ? WENT_ON : ASKING;
         }
         if (failed.isPresent()) {
             return isDuplicate() ? SKIPPED : FAILED;

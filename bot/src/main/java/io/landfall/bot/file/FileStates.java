@@ -43,7 +43,7 @@ public final class FileStates {
 
     /** What is known of the generation that a pressed button names, if the person may see it. */
     Optional<FileState> find(Transaction transaction, ButtonCall press) {
-        return find(transaction, press.argument())
+        return find(transaction, press.argument().split(":", 2)[0])
                 .filter(known -> press.person().sees(known.file().dataset()));
     }
 
@@ -203,6 +203,7 @@ public final class FileStates {
     public Map<String, Integer> inFlight(Transaction transaction) {
         Map<String, Integer> counts = new TreeMap<>();
         count(transaction, counts, FileState.WAITING, "doing." + FileState.WAITING);
+        count(transaction, counts, FileState.ASKING, "doing." + FileState.ASKING);
         for (FileStage stage : FileStage.values()) {
             if (stage != FileStage.SEALED) {
                 count(transaction, counts, stage.name(), stage.doing());
@@ -302,9 +303,11 @@ public final class FileStates {
                 arguments.toArray());
         return transaction
                 .first(
-                        "select count(*) as files, coalesce(sum(case when in_stored then 1 else 0 end), 0) as stored,"
+                        "select count(*) filter (where stage <> 'WENT_ON') as files,"
+                                + " coalesce(sum(case when in_stored then 1 else 0 end), 0) as stored,"
                                 + " coalesce(sum(case when in_working or stage = 'WAITING' then 1 else 0 end), 0) as working,"
                                 + " coalesce(sum(case when stage = 'FAILED' then 1 else 0 end), 0) as failed,"
+                                + " count(*) filter (where stage = 'ASKING') as asking,"
                                 + " coalesce(sum(rows_stored), 0) as rows_stored,"
                                 + " coalesce(sum(rows_quarantined), 0) as rows_rejected" + of,
                         row -> new DigestText.Files(
@@ -312,6 +315,7 @@ public final class FileStates {
                                 row.getLong("files"),
                                 row.getLong("stored"),
                                 row.getLong("working"),
+                                row.getLong("asking"),
                                 row.getLong("failed"),
                                 row.getLong("rows_stored"),
                                 row.getLong("rows_rejected"),
@@ -347,7 +351,7 @@ public final class FileStates {
                 body);
     }
 
-    private static FileState read(ResultSet row) throws SQLException {
+    static FileState read(ResultSet row) throws SQLException {
         return Json.read(row.getString("body").getBytes(StandardCharsets.UTF_8), FileState.class);
     }
 }

@@ -5,6 +5,7 @@ import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
@@ -36,6 +37,9 @@ final class FileText {
             return Content.Text.of(
                     text.line().say(state.waitEnd().get().textKey()).markup());
         }
+        if (state.openQuestion().isPresent()) {
+            return new Content.Text(text.line().say("file.asks").markup(), answerButtons(state, texts), true);
+        }
         if (state.wentOn()) {
             text.line().say("file.went-on", state.wentOnAs().orElse(0)).line();
         } else if (state.corrected().isPresent()) {
@@ -59,12 +63,14 @@ final class FileText {
             text.line().say("notes").line();
             writeNotes(text, state.notes(), MOST_NOTES);
         }
-        state.failed().filter(failure -> state.sealed().isEmpty()).ifPresent(failure -> {
-            writeSaid(text.line(), state.isDuplicate() ? "file.duplicate" : "file.failed", failure.coded());
-            if (!state.isDuplicate()) {
-                text.say("file.again").line();
-            }
-        });
+        state.failed()
+                .filter(failure -> state.sealed().isEmpty() && !state.wentOn())
+                .ifPresent(failure -> {
+                    writeSaid(text.line(), state.isDuplicate() ? "file.duplicate" : "file.failed", failure.coded());
+                    if (!state.isDuplicate()) {
+                        text.say("file.again").line();
+                    }
+                });
         state.report()
                 .ifPresent(
                         news -> writeSaid(text.line(), news.made() ? "file.report" : "file.no-report", news.message()));
@@ -91,6 +97,9 @@ final class FileText {
         }
         if (state.wentOn() || state.waitEnd().isPresent()) {
             return "➡️";
+        }
+        if (state.question().isPresent()) {
+            return "❓";
         }
         if (state.isDuplicate()) {
             return "⏭️";
@@ -194,12 +203,27 @@ final class FileText {
         return rows.skipped() == 0 ? "file.no-rows.rejected" : "file.no-rows.both";
     }
 
+    /** The button that brings its question, and those that take its answers back. */
+    static List<List<Button>> answerButtons(FileState state, Texts texts) {
+        List<List<Button>> buttons = new ArrayList<>();
+        if (state.openQuestion().isPresent()) {
+            buttons.add(List.of(new Button(
+                    texts.get("file.answer"),
+                    QuestionsCommand.WORD + ":" + state.file().key())));
+        }
+        if (!state.isDuplicate()
+                && state.reading().filter(FileReading::answered).isPresent()) {
+            buttons.addAll(AnswerButton.reopening(state.file(), texts));
+        }
+        return buttons;
+    }
+
     private static List<List<Button>> buttons(FileState state, Texts texts) {
         if (state.waitsForProposal()) {
             return List.of(List.of(new Button(
                     texts.get("file.accept"), "accept:" + state.file().dataset())));
         }
-        if (!state.over() && state.rows().isEmpty()) {
+        if (state.question().isPresent() || (!state.over() && state.rows().isEmpty())) {
             return List.of();
         }
         List<Button> row = new ArrayList<>();

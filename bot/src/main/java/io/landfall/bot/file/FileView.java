@@ -4,6 +4,7 @@ import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * What a page shows of a generation of a file.
  *
  * @param file the generation
- * @param state a word for what became of it: {@code waiting}, {@code proposed}, {@code working}, {@code stored}, {@code
+ * @param state a word for what became of it: {@code waiting}, {@code asking}, {@code proposed}, {@code working}, {@code stored}, {@code
  *     partly}, {@code empty}, {@code failed}, {@code duplicate}, {@code corrected}, {@code ended} or {@code withdrawn}
  * @param since when its newest stage was reached, if it was
  * @param dataset what people call its dataset
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
  * @param content SHA-256 of the file; empty if unknown
  * @param contract version of the contract that it was sealed under; empty if it is not sealed
  * @param notes what its sender should know
+ * @param reading how it was read
  */
 public record FileView(
         FileRef file,
@@ -46,7 +48,8 @@ public record FileView(
         List<RejectedLine> firstRejects,
         String content,
         String contract,
-        List<Message> notes) {
+        List<Message> notes,
+        FileReading reading) {
 
     /** A stage and when it was done; its name is a key of the pages' texts. */
     public record Reached(String stage, Instant at) {}
@@ -77,7 +80,8 @@ public record FileView(
                 state.firstRejects(),
                 state.landed().map(EventData.FileLanded::sha256).orElse(""),
                 state.sealed().map(EventData.FileSealed::contractVersion).orElse(""),
-                state.notes());
+                state.notes(),
+                state.reading().orElse(new FileReading(List.of(), false)));
     }
 
     /** What is different from the version before, in words. */
@@ -114,6 +118,9 @@ public record FileView(
         }
         if (state.corrected().isPresent()) {
             return "corrected";
+        }
+        if (state.question().isPresent()) {
+            return state.wentOn() ? "ended" : "asking";
         }
         if (state.failed().isPresent()) {
             return state.isDuplicate() ? "duplicate" : "failed";

@@ -93,7 +93,9 @@ public final class FilesCommand implements BotCommand, ButtonAction {
             text.say("files.duplicate");
         } else if (state.corrected().isPresent()) {
             text.say("files.corrected");
-        } else if (state.failed().isPresent()) {
+        } else if (state.openQuestion().isPresent()) {
+            text.say("state.asking");
+        } else if (state.failed().isPresent() && !state.wentOn()) {
             text.say("files.failed");
         } else if (state.wentOn()) {
             text.say("files.went-on", state.wentOnAs().orElse(0));

@@ -29,7 +29,7 @@ public enum Role {
     public static Role needed(String verb) {
         return switch (verb) {
             case "report", "sample", "rejects" -> VIEWER;
-            case "accept", "propose", "reprocess", "try", "verify", "fail", "withdraw" -> SENDER;
+            case "accept", "answer", "reopen", "propose", "reprocess", "try", "verify", "fail", "withdraw" -> SENDER;
             default -> ADMIN;
         };
     }

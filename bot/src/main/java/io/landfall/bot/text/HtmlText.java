@@ -118,6 +118,11 @@ public final class HtmlText {
         return this;
     }
 
+    /** Lines of external text whose spaces count, such as the rows of a table. */
+    public HtmlText aligned(List<String> lines) {
+        return tagged("pre", String.join("\n", lines));
+    }
+
     /** Ends the line. */
     public HtmlText line() {
         markup.append('\n');

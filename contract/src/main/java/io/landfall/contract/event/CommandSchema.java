@@ -1,6 +1,9 @@
 package io.landfall.contract.event;
 
+import static io.landfall.contract.event.CommandArgument.ALL_FILES;
 import static io.landfall.contract.event.CommandArgument.ANSWERS;
+import static io.landfall.contract.event.CommandArgument.ASK;
+import static io.landfall.contract.event.CommandArgument.CHOSEN;
 import static io.landfall.contract.event.CommandArgument.CONTRACT;
 import static io.landfall.contract.event.CommandArgument.DATASET;
 import static io.landfall.contract.event.CommandArgument.DRY_RUN;
@@ -8,10 +11,12 @@ import static io.landfall.contract.event.CommandArgument.FILES;
 import static io.landfall.contract.event.CommandArgument.FILE_ID;
 import static io.landfall.contract.event.CommandArgument.FROM;
 import static io.landfall.contract.event.CommandArgument.LANGUAGE;
+import static io.landfall.contract.event.CommandArgument.LASTING;
 import static io.landfall.contract.event.CommandArgument.LIST;
 import static io.landfall.contract.event.CommandArgument.OLDER;
 import static io.landfall.contract.event.CommandArgument.OLDER_CONTRACTS;
 import static io.landfall.contract.event.CommandArgument.PARALLELISM;
+import static io.landfall.contract.event.CommandArgument.QUESTION;
 import static io.landfall.contract.event.CommandArgument.REASON;
 import static io.landfall.contract.event.CommandArgument.RELEASE;
 import static io.landfall.contract.event.CommandArgument.RENAME;
@@ -54,7 +59,10 @@ record CommandSchema(String verb, String recipient, List<CommandArgument> requir
                             List.of(DATASET),
                             List.of(FILE_ID, FROM, TO, CONTRACT, OLDER_CONTRACTS, WITHOUT_CORRECTIONS)),
                     new CommandSchema("verify", FLINK_JOB, List.of(DATASET), CHOICE),
-                    new CommandSchema("accept", FLINK_JOB, List.of(DATASET), List.of()),
+                    new CommandSchema("accept", FLINK_JOB, List.of(DATASET), List.of(ANSWERS, ASK)),
+                    new CommandSchema(
+                            "answer", FLINK_JOB, List.of(DATASET, QUESTION, CHOSEN), List.of(FILE_ID, LASTING)),
+                    new CommandSchema("reopen", FLINK_JOB, List.of(DATASET), List.of(FILE_ID, QUESTION, ALL_FILES)),
                     new CommandSchema("propose", FLINK_JOB, List.of(DATASET), List.of(ANSWERS, RENAME)),
                     new CommandSchema("pause", FLINK_JOB, List.of(DATASET), List.of()),
                     new CommandSchema("resume", FLINK_JOB, List.of(DATASET), List.of()),

@@ -6,10 +6,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.landfall.contract.answer.Choices;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
 import io.landfall.contract.text.UntrustedText;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -108,6 +111,7 @@ public sealed interface EventData {
      *     and the sum of the others as {@code :other-rules}
      * @param firstRejects the first quarantined rows, at most three
      * @param notes notes for the sender of a valid file, such as missing optional columns
+     * @param reading how it was read
      */
     record FileValidated(
             FileRef file,
@@ -117,8 +121,20 @@ public sealed interface EventData {
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> notes,
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            List<Message> codedNotes)
+            List<Message> codedNotes,
+
+            Optional<FileReading> reading)
             implements EventData {
+
+        public FileValidated(
+                FileRef file,
+                RowCounts rows,
+                Map<String, Long> rejectsByRule,
+                List<RejectedLine> firstRejects,
+                List<String> notes,
+                List<Message> codedNotes) {
+            this(file, rows, rejectsByRule, firstRejects, notes, codedNotes, Optional.empty());
+        }
 
         public FileValidated {
             rejectsByRule = EventLimits.rules(rejectsByRule);
@@ -177,12 +193,27 @@ public sealed interface EventData {
      * @param stage the stage that rejected it, such as {@code landing}
      * @param reason error code, such as {@code missing-columns}
      * @param message message for the file's sender
+     * @param question what it waits for, if the reason is {@link Question#REASON}
+     * @param reading how it was read
      */
-    record FileFailed(FileRef file, String stage, String reason, String message, Message coded) implements EventData {
+    record FileFailed(
+            FileRef file,
+            String stage,
+            String reason,
+            String message,
+            Message coded,
+            Optional<Question> question,
+            Optional<FileReading> reading)
+            implements EventData {
 
         public FileFailed {
             message = UntrustedText.message(message);
             coded = coded.beside(message);
+            question = question.map(Choices::shortened);
+        }
+
+        public FileFailed(FileRef file, String stage, String reason, String message, Message coded) {
+            this(file, stage, reason, message, coded, Optional.empty(), Optional.empty());
         }
 
         public FileFailed(FileRef file, String stage, String reason, Message message) {

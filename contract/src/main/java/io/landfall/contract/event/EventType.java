@@ -22,7 +22,7 @@ public enum EventType {
     FILE_CORRECTED("landfall.file.corrected", 67, EventData.FileCorrected.class),
     /** It should not have come: its rows no longer count, and what was kept of it is removed. */
     FILE_WITHDRAWN("landfall.file.withdrawn", 68, EventData.FileWithdrawn.class),
-    /** It can't be processed, or its content was stored before. */
+    /** It can't be processed, it waits for an answer, or its content was stored before. */
     FILE_FAILED("landfall.file.failed", 90, EventData.FileFailed.class),
     /** The inbox's mount changed its state. */
     MOUNT("landfall.mount", 0, EventData.MountChanged.class),

@@ -255,4 +255,9 @@ public final class Layout {
     public static String contract(String dataset, String sha256) {
         return "contracts/" + dataset + "/" + sha256 + ".odcs.yaml";
     }
+
+    /** The answers of a dataset that hold from now on. */
+    public static String answers(String dataset) {
+        return "control/answers/" + dataset + ".json";
+    }
 }

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,34 @@ public final class Ledger {
     /** The newest entry of each file of a dataset, whatever became of it. */
     public List<LedgerEntry> newest(String dataset) throws IOException {
         return newest(dataset, "", entry -> true);
+    }
+
+    /** The newest entries of the files of a dataset that wait for an answer, by name. */
+    public List<LedgerEntry> waiting(String dataset) throws IOException {
+        return newestWith(dataset, "\"question\"", entry -> entry.question().isPresent());
+    }
+
+    /** The newest entries of the files of a dataset that depend on answers, by name. */
+    public List<LedgerEntry> answered(String dataset) throws IOException {
+        return newestWith(dataset, "\"answers\"", entry -> !entry.allAnswers().isEmpty());
+    }
+
+    /** Parses only lines with a text, since a dataset may have more entries than fit into memory. */
+    private List<LedgerEntry> newestWith(String dataset, String text, Predicate<LedgerEntry> wanted)
+            throws IOException {
+        List<LedgerEntry> found = new ArrayList<>(ofMany(dataset, text));
+        Map<String, NavigableSet<Integer>> alone = generations(dataset, "");
+        found.removeIf(entry -> alone.containsKey(entry.file().fileId()));
+        for (Map.Entry<String, NavigableSet<Integer>> file : alone.entrySet()) {
+            found.addAll(entries(
+                    Layout.ledger(dataset) + "/" + file.getKey() + "-g"
+                            + file.getValue().last() + SUFFIX,
+                    text));
+        }
+        return found.stream()
+                .filter(wanted)
+                .sorted(Comparator.comparing(entry -> entry.file().name()))
+                .toList();
     }
 
     /** The newest entry of a file, whatever became of it. Damaged entries of other files don't matter. */

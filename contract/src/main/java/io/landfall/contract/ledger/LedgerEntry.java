@@ -46,6 +46,7 @@ import java.util.TreeMap;
  * @param duplicateOf generation ({@code <fileId>-g<generation>}) that holds the same content, of a duplicate
  * @param codedNotes the notes for any language
  * @param layout how the file writes its table; empty if it was read as its contract declares
+ * @param answers what people answered for this content of the file, by the ids of the questions
  */
 public record LedgerEntry(
         FileRef file,
@@ -73,7 +74,10 @@ public record LedgerEntry(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         List<Message> codedNotes,
 
-        Optional<TableLayout> layout) {
+        Optional<TableLayout> layout,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        Map<String, String> answers) {
     /** Key of the time in {@link #timings()} when the file was found to be complete in the inbox. */
     public static final String ARRIVED = "arrived";
 
@@ -89,6 +93,7 @@ public record LedgerEntry(
         firstRejects = List.copyOf(firstRejects);
         ranges = List.copyOf(ranges);
         steps = List.copyOf(steps);
+        answers = Map.copyOf(answers);
         timings = Map.copyOf(timings);
         notes = notes.stream().map(UntrustedText::message).toList();
         codedNotes = Message.beside(codedNotes, notes);
@@ -142,7 +147,8 @@ public record LedgerEntry(
                 parameters,
                 duplicateOf,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                Map.of());
     }
 
     /** Whether a generation's rows count. */
@@ -274,7 +280,20 @@ public record LedgerEntry(
                 values,
                 duplicateOf,
                 texts.isEmpty() ? List.of() : codedNotes,
-                copy.isPresent() ? layout : Optional.empty());
+                copy.isPresent() ? layout : Optional.empty(),
+                copy.isPresent() ? answers : Map.of());
+    }
+
+    /** What this generation was closed with. The file waits for the answer as long as it has no newer generation. */
+    public Optional<Question> question() {
+        return failure.flatMap(Failure::question);
+    }
+
+    /** Its own answers, and the lasting ones that its layout depends on. */
+    public Map<String, String> allAnswers() {
+        Map<String, String> all = new TreeMap<>(answers);
+        layout.ifPresent(found -> all.putAll(found.answers()));
+        return all;
     }
 
     /** The corrections that its rows were processed with, if there are any. */
@@ -311,6 +330,7 @@ public record LedgerEntry(
         private Map<String, String> parameters = Map.of();
         private Optional<String> duplicateOf = Optional.empty();
         private Optional<TableLayout> layout = Optional.empty();
+        private Map<String, String> answers = Map.of();
 
         private Builder(UnitRef unit, FileRef file) {
             this.unit = unit;
@@ -379,6 +399,12 @@ public record LedgerEntry(
         /** How the file writes its table. */
         public Builder layout(Optional<TableLayout> found) {
             layout = found;
+            return this;
+        }
+
+        /** What people answered for it. */
+        public Builder answers(Map<String, String> given) {
+            answers = given;
             return this;
         }
 
@@ -454,7 +480,8 @@ public record LedgerEntry(
                     parameters,
                     duplicateOf,
                     notes,
-                    layout);
+                    layout,
+                    answers);
         }
     }
 }

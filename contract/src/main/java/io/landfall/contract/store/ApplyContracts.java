@@ -1,5 +1,6 @@
 package io.landfall.contract.store;
 
+import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.dataset.ContractProblem;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractReader.Document;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +59,7 @@ public final class ApplyContracts {
     }
 
     /**
-     * Puts new and changed contracts into force. Those of other datasets stay.
+     * Puts new and changed contracts into force. Those of other datasets stay, and so do aliases from answers.
      *
      * @return the new set; empty if nothing differs from what is in force
      * @throws InvalidContractException with all problems; nothing changes then
@@ -69,7 +71,40 @@ public final class ApplyContracts {
     /** The same, after a further check. Nothing changes if that throws an exception. */
     public Optional<ContractSet> apply(List<Document> documents, String by, Check check) throws IOException {
         List<DatasetContract> contracts = ContractReader.readAll(documents);
-        return change(by, now -> draft(now, documents, contracts, check));
+        return change(by, now -> {
+            List<Document> complete = new ArrayList<>();
+            for (int i = 0; i < documents.size(); i++) {
+                complete.add(new AnsweredAliases(files).addTo(documents.get(i), contracts.get(i)));
+            }
+            return draft(
+                    now, complete, complete.equals(documents) ? contracts : ContractReader.readAll(complete), check);
+        });
+    }
+
+    /**
+     * Adds an alias to the contract in force.
+     *
+     * @throws InvalidContractException if the contract can't have it
+     */
+    public void addAlias(String dataset, LastingAnswers.Alias alias, String by) throws IOException {
+        edit(dataset, by, editor -> editor.with(alias));
+    }
+
+    /** Removes an alias from the contract in force. */
+    public void removeAlias(String dataset, LastingAnswers.Alias alias, String by) throws IOException {
+        edit(dataset, by, editor -> editor.without(alias));
+    }
+
+    private void edit(String dataset, String by, Function<AliasEditor, byte[]> edit) throws IOException {
+        change(by, now -> {
+            String sha256 = now.contracts().get(dataset);
+            List<Document> edited = sha256 == null
+                    ? List.of()
+                    : List.of(new Document(
+                            dataset + ContractReader.SUFFIX,
+                            edit.apply(new AliasEditor(store.document(dataset, sha256)))));
+            return draft(now, edited, ContractReader.readAll(edited), (changed, next) -> {});
+        });
     }
 
     private Draft draft(ContractSet now, List<Document> documents, List<DatasetContract> contracts, Check check)

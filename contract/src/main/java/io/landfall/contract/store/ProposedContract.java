@@ -23,6 +23,7 @@ import java.util.Map;
  * @param names what somebody calls columns, by the names that their headers give
  * @param files paths below the inbox of files that move into the dataset's folder when the contract is accepted; external
  *     text
+ * @param answered how many of the questions someone has answered; the others are open
  */
 public record ProposedContract(
         String dataset,
@@ -34,13 +35,50 @@ public record ProposedContract(
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<RejectedLine> rejects,
         List<Question> questions,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> names,
-        List<String> files) {
+        List<String> files,
+        int answered) {
     /** Copies the lists. */
     public ProposedContract {
         rejects = List.copyOf(rejects);
         questions = List.copyOf(questions);
         names = Map.copyOf(names);
         files = List.copyOf(files);
+    }
+
+    /** A proposal whose questions are all open. */
+    public ProposedContract(
+            String dataset,
+            String yaml,
+            String source,
+            long rows,
+            long passing,
+            TableSample sample,
+            List<RejectedLine> rejects,
+            List<Question> questions,
+            Map<String, String> names,
+            List<String> files) {
+        this(dataset, yaml, source, rows, passing, sample, rejects, questions, names, files, 0);
+    }
+
+    /** The same proposal, of which the first questions are answered. */
+    public ProposedContract withAnswered(int count) {
+        return new ProposedContract(
+                dataset,
+                yaml,
+                source,
+                rows,
+                passing,
+                sample,
+                rejects,
+                questions,
+                names,
+                files,
+                Math.min(count, questions.size()));
+    }
+
+    /** The places of the answers that someone gave. */
+    public List<Integer> given() {
+        return questions.stream().limit(answered).map(Question::chosen).toList();
     }
 
     /**
@@ -78,6 +116,7 @@ public record ProposedContract(
     public ProposedContract withFile(String path) {
         List<String> more = new ArrayList<>(files);
         more.add(path);
-        return new ProposedContract(dataset, yaml, source, rows, passing, sample, rejects, questions, names, more);
+        return new ProposedContract(
+                dataset, yaml, source, rows, passing, sample, rejects, questions, names, more, answered);
     }
 }

@@ -113,7 +113,7 @@ class CommandReaderTest {
                 .isEqualTo("the last day 2024-02-01 lies before the first day 2024-02-02");
         assertThat(refusal(StageEvent.FLINK_JOB, "{\"verb\":{}}")).startsWith("arguments must be an object");
         assertThat(refusal(StageEvent.FLINK_JOB, "{\"verb\":null,\"arguments\":{}}"))
-                .startsWith("verb must name a command; there are accept, check, fail, ");
+                .startsWith("verb must name a command; there are accept, answer, check, fail, ");
         assertThat(refusal(StageEvent.FLINK_JOB, "\u0000\uFFFD no JSON")).startsWith("arguments must be an object");
         assertThat(refusal(
                         StageEvent.FLINK_JOB,

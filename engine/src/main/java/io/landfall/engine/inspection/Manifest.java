@@ -1,5 +1,8 @@
 package io.landfall.engine.inspection;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
@@ -9,6 +12,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,6 +27,7 @@ import java.util.Optional;
  * @param files all files that were claimed, in the claim's order
  * @param splits what one task reads and stores at once
  * @param sql what the contract's SQL works with, if it has any
+ * @param answers what people answered for its one file; lasting answers are in the layouts that depend on them
  */
 public record Manifest(
         UnitRef unit,
@@ -32,11 +37,28 @@ public record Manifest(
         Instant landedAt,
         List<LandedFile> files,
         List<Split> splits,
-        Optional<SqlInputs> sql) {
+        Optional<SqlInputs> sql,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        Map<String, String> answers) {
     /** Copies the lists. */
     public Manifest {
         files = List.copyOf(files);
         splits = List.copyOf(splits);
+        answers = Map.copyOf(answers);
+    }
+
+    /** Without answers. */
+    public Manifest(
+            UnitRef unit,
+            LocalDate date,
+            String contractVersion,
+            String contractSha256,
+            Instant landedAt,
+            List<LandedFile> files,
+            List<Split> splits,
+            Optional<SqlInputs> sql) {
+        this(unit, date, contractVersion, contractSha256, landedAt, files, splits, sql, Map.of());
     }
 
     /**
@@ -112,7 +134,7 @@ public record Manifest(
     private record OnlySplits(List<Split> splits) {}
 
     private Manifest with(List<LandedFile> other) {
-        return new Manifest(unit, date, contractVersion, contractSha256, landedAt, other, splits, sql);
+        return new Manifest(unit, date, contractVersion, contractSha256, landedAt, other, splits, sql, answers);
     }
 
     /** The same without what was read from a file and its companions. */
@@ -132,6 +154,7 @@ public record Manifest(
                 .time(LedgerEntry.ARRIVED, file.arrivedAt())
                 .codedNotes(file.codedNotes())
                 .layout(file.layout())
+                .answers(answers)
                 .companions(file.companions(), file.parameters());
         file.failure().ifPresent(entry::failed);
         file.duplicateOf().ifPresent(entry::duplicateOf);

@@ -1,5 +1,6 @@
 package io.landfall.job.control;
 
+import io.landfall.contract.answer.ProposalQuestion;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.InvalidContractException;
@@ -15,7 +16,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** {@code accept}: puts a proposed contract into force, so that the files that wait for it are processed. */
 final class AcceptContract implements Verb {
@@ -23,6 +26,7 @@ final class AcceptContract implements Verb {
     private final Hdfs hdfs;
     private final ProposedContracts proposals;
     private final ApplyContracts applying;
+    private final ProposeAgain drafting;
     private final MoveIntoFolder inbox;
 
     AcceptContract(JobContracts contracts, Hdfs hdfs, String inbox, Clock clock) {
@@ -30,6 +34,7 @@ final class AcceptContract implements Verb {
         this.hdfs = hdfs;
         this.proposals = new ProposedContracts(hdfs);
         this.applying = new ApplyContracts(hdfs, clock);
+        this.drafting = new ProposeAgain(hdfs, inbox, clock);
         this.inbox = new MoveIntoFolder(inbox);
     }
 
@@ -43,13 +48,20 @@ final class AcceptContract implements Verb {
             }
             throw proposals.none(dataset);
         }
-        Document document = new Document(
-                dataset + ContractReader.SUFFIX, proposed.get().yaml().getBytes(StandardCharsets.UTF_8));
         // A contract that was written by hand meanwhile stays; the files are still moved.
         boolean isNew = new ContractStore(hdfs)
                 .current()
                 .filter(set -> set.contracts().containsKey(dataset))
                 .isEmpty();
+        ProposedContract accepted =
+                isNew && order.text("answers").isPresent() ? drafting.draft(order, proposed.get()) : proposed.get();
+        if (isNew
+                && order.isOn("ask")
+                && accepted.answered() < accepted.questions().size()) {
+            return Answer.refused(nextQuestion(accepted).message());
+        }
+        Document document =
+                new Document(dataset + ContractReader.SUFFIX, accepted.yaml().getBytes(StandardCharsets.UTF_8));
         try {
             if (isNew) {
                 applying.apply(List.of(document), order.requestedBy());
@@ -62,6 +74,23 @@ final class AcceptContract implements Verb {
         if (!isNew) {
             return Answer.done(Message.of("command.accept.kept").with("dataset", dataset));
         }
-        return Answer.done(Message.of("command.accept.done").with("dataset", dataset));
+        Message done = Message.of("command.accept.done").with("dataset", dataset);
+        boolean isOpen = !ContractReader.read(document.name(), document.content())
+                .reading()
+                .open()
+                .isEmpty();
+        return Answer.done(isOpen ? Message.all(List.of(done, Message.of("answer.left-open"))) : done);
+    }
+
+    private static ProposalQuestion nextQuestion(ProposedContract proposal) {
+        ProposedContract.Question next = proposal.questions().get(proposal.answered());
+        String given = proposal.given().stream().map(place -> place + ",").collect(Collectors.joining());
+        return new ProposalQuestion(proposal.dataset(), given, next.coded(), next.codedAnswers());
+    }
+
+    /** With answers the contract is drafted again. */
+    @Override
+    public boolean isLong(Map<String, String> arguments) {
+        return arguments.containsKey("answers");
     }
 }

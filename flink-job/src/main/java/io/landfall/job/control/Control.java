@@ -47,13 +47,17 @@ final class Control {
         Clock clock = Clock.systemUTC();
         Hdfs hdfs = Hdfs.connect(settings.hdfs());
         CommandLog commands = new CommandLog(hdfs);
+        ClaimEach each = new ClaimEach(workers);
+        KeepAnswers answers = new KeepAnswers(hdfs, clock);
         Map<String, Verb> verbs = new TreeMap<>();
         verbs.put("propose", new ProposeAgain(hdfs, settings.inbox(), clock));
         verbs.put("accept", new AcceptContract(contracts, hdfs, settings.inbox(), clock));
         verbs.put("land", new LandCollected(contracts, hdfs));
         verbs.put("sample", new SampleFile(contracts, hdfs));
         verbs.put("rejects", new ListRejects(contracts, hdfs));
-        verbs.put("reprocess", new ReprocessFiles(contracts, hdfs, commands, workers));
+        verbs.put("reprocess", new ReprocessFiles(contracts, hdfs, commands, each));
+        verbs.put("answer", new AnswerQuestion(contracts, hdfs, answers, each, clock));
+        verbs.put("reopen", new ReopenQuestion(contracts, hdfs, answers, each));
         verbs.put("pause", new PauseDataset(contracts, hdfs, clock));
         verbs.put("resume", new ResumeDataset(hdfs));
         verbs.put("fail", new FailFile(contracts, hdfs, clock));
@@ -81,7 +85,7 @@ final class Control {
 
     /** Whether a command may take minutes. */
     boolean isLong(Command command) {
-        return verb(command.verb()).isLong();
+        return verb(command.verb()).isLong(command.arguments());
     }
 
     private Verb verb(String word) {

@@ -9,6 +9,7 @@ import io.landfall.contract.ledger.KeptRows;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.Hdfs.Child;
+import io.landfall.job.landing.FileHistory;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,7 +74,8 @@ final class ExpireFiles {
                 boolean isOld = unit.folder()
                         && unit.modified().isBefore(before)
                         && UnitRef.isId(unit.name())
-                        && isSealedBefore(new UnitRef(dataset, unit.name()), before);
+                        && isSealedBefore(new UnitRef(dataset, unit.name()), before)
+                        && !isKeptForAnswers(new UnitRef(dataset, unit.name()), before);
                 if (isOld) {
                     for (Child file : hdfs.list(unit.path())) {
                         remove(file, sweep);
@@ -90,6 +92,25 @@ final class ExpireFiles {
         List<LedgerEntry> entries = hdfs.ledger().entries(unit).orElse(List.of());
         return !entries.isEmpty()
                 && entries.stream().allMatch(entry -> entry.sealedAt().isBefore(before));
+    }
+
+    /** The time of a copy does not begin while its file waits for an answer. */
+    private boolean isKeptForAnswers(UnitRef unit, Instant before) throws IOException {
+        for (LedgerEntry entry : hdfs.ledger().entries(unit).orElse(List.of())) {
+            if (entry.question().isPresent()) {
+                FileHistory.OfFile known =
+                        new FileHistory(hdfs).of(unit.dataset(), entry.file().fileId());
+                boolean isInUse = known.newest()
+                        .filter(newest -> newest.raw().equals(entry.raw()))
+                        .filter(newest -> newest.question().isPresent()
+                                || !newest.sealedAt().isBefore(before))
+                        .isPresent();
+                if (isInUse || !known.open().isEmpty()) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private void remove(Child file, Sweep sweep) throws IOException {

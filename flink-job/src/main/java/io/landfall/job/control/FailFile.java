@@ -98,6 +98,9 @@ final class FailFile implements Verb {
                     List.of(),
                     LedgerEvents.sealed(newest));
         }
+        if (newest.question().isPresent()) {
+            return Answer.refused(Message.of("answer.not-failed").with("file", name));
+        }
         if (newest.status() == Status.FAILED) {
             return Answer.refused(Message.of("command.fail.failed")
                     .with("file", name)

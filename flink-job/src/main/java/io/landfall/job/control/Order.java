@@ -56,6 +56,12 @@ record Order(String id, String verb, Map<String, String> arguments, String reque
         return dataset;
     }
 
+    /** SHA-256 of the dataset's contract, with what this command has just changed in it. */
+    String latestContract(JobContracts contracts) throws IOException, RefusedException {
+        contracts.latest();
+        return contracts.of(dataset(contracts)).orElseThrow().sha256();
+    }
+
     /** A day. */
     Optional<LocalDate> day(String name) {
         return text(name).map(LocalDate::parse);

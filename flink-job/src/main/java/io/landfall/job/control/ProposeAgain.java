@@ -4,7 +4,6 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
-import io.landfall.contract.store.ProposedContract.Question;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.contracts.DraftFromInbox;
 import java.io.IOException;
@@ -37,26 +36,31 @@ final class ProposeAgain implements Verb {
         if (before.isEmpty()) {
             throw proposed.none(dataset);
         }
+        ProposedContract again = draft(order, before.get());
+        return Answer.done(Message.of("command.propose.done")
+                .with("passing", again.passing())
+                .with("rows", again.rows()));
+    }
+
+    /** Replaces a proposal by one with the answers and the name that a command gives. */
+    ProposedContract draft(Order order, ProposedContract before) throws IOException, RefusedException {
         List<Integer> answers = order.text("answers")
                 .map(given -> Stream.of(given.split(",")).map(Integer::valueOf).toList())
-                .orElseGet(() ->
-                        before.get().questions().stream().map(Question::chosen).toList());
-        Map<String, String> names = new TreeMap<>(before.get().names());
+                .orElseGet(before::given);
+        Map<String, String> names = new TreeMap<>(before.names());
         order.text("rename").ifPresent(given -> {
             int equals = given.indexOf('=');
             rename(names, given.substring(0, equals), given.substring(equals + 1));
         });
         ProposedContract again;
         try {
-            again = drafts.again(before.get(), answers, names, clock.instant());
+            again = drafts.again(before, answers, names, clock.instant()).withAnswered(answers.size());
         } catch (IOException | RuntimeException e) { // of the file in the inbox, which may be gone or be another one
             throw new RefusedException(Message.of("command.propose.failed")
                     .with("error", Order.shortened(String.valueOf(e.getMessage()))));
         }
-        hdfs.write(Layout.draft(dataset), Json.bytes(again));
-        return Answer.done(Message.of("command.propose.done")
-                .with("passing", again.passing())
-                .with("rows", again.rows()));
+        hdfs.write(Layout.draft(before.dataset()), Json.bytes(again));
+        return again;
     }
 
     /** The names are kept by those that the headers give, as another answer may give them again. */

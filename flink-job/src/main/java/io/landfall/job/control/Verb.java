@@ -1,6 +1,7 @@
 package io.landfall.job.control;
 
 import java.io.IOException;
+import java.util.Map;
 
 /** Carries out the commands of one verb. Carried out again, a command does nothing new. */
 interface Verb {
@@ -15,6 +16,11 @@ interface Verb {
     /** Whether it may take minutes, so that short ones must not wait behind it. */
     default boolean isLong() {
         return false;
+    }
+
+    /** The same for a verb of which only some commands take long. */
+    default boolean isLong(Map<String, String> arguments) {
+        return isLong();
     }
 
     /** Whether it claims or closes files, which has to be given again when it was answered before. */

@@ -22,7 +22,6 @@ import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.FileHistory;
 import io.landfall.job.landing.ReprocessFile;
 import io.landfall.job.landing.ReprocessFile.NotPossibleException;
-import io.landfall.job.landing.ReprocessFile.Terms;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -107,12 +106,7 @@ final class CorrectFile {
         KeptCompanion kept = new KeptCompanion(
                 KeptCompanion.CORRECTIONS, from.file().name(), path, json.length, from.modified(), Hashes.sha256(json));
         try {
-            // Under the contract that judged the file, so that no other row changes.
-            Claim claim = reprocess.claim(
-                    entry.file().dataset(),
-                    entry.file().fileId(),
-                    id,
-                    any -> new Terms(entry.contractSha256(), Optional.of(kept)));
+            Claim claim = reprocess.claimCorrected(entry.file(), id, kept);
             return new Result(name, Optional.of(claim), changed.size(), notes);
         } catch (NotPossibleException e) {
             return new Result(name, Optional.empty(), 0, List.of(e.coded()));
@@ -172,10 +166,13 @@ final class CorrectFile {
         }
     }
 
+    /** Whether a generation has the same records under the same numbers. */
     private boolean hasContent(LedgerEntry entry, int generation) throws IOException {
         FileRef file = new FileRef(entry.file().dataset(), entry.file().fileId(), generation, "");
         return history.entry(file)
                 .filter(of -> of.sha256().equals(entry.sha256()))
+                .filter(of -> of.layout().equals(entry.layout())
+                        && of.rows().read() == entry.rows().read())
                 .isPresent();
     }
 

@@ -27,7 +27,7 @@ import org.apache.flink.metrics.MetricGroup;
  */
 final class EventCounts {
     private static final Set<String> STAGES =
-            Set.of("waiting", "arrived", "landed", "sealed", "corrected", "withdrawn", "failed", "cleared");
+            Set.of("waiting", "asking", "arrived", "landed", "sealed", "corrected", "withdrawn", "failed", "cleared");
     private static final Set<String> OUTCOMES = Set.of("read", "stored", "quarantined", "skipped");
 
     private final Map<String, Of> datasets = new HashMap<>();
@@ -95,7 +95,7 @@ final class EventCounts {
             of.file("sealed");
             of.rows(sealed.rows());
         } else if (event instanceof FileFailed failed) {
-            of(failed.file().dataset()).file("failed");
+            of(failed.file().dataset()).file(failed.question().isPresent() ? "asking" : "failed");
         } else if (event instanceof FileCorrected corrected) {
             of(corrected.file().dataset()).file("corrected");
         } else if (event instanceof FileWithdrawn withdrawn) {

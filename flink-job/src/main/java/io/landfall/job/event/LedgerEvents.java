@@ -10,6 +10,7 @@ import io.landfall.contract.event.EventData.FileWithdrawn;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.Part;
@@ -57,7 +58,14 @@ public final class LedgerEvents {
                 yield List.of(StageEvent.ofFile(
                         file,
                         time,
-                        new FileFailed(file, failure.stage(), failure.reason(), failure.message(), failure.coded())));
+                        new FileFailed(
+                                file,
+                                failure.stage(),
+                                failure.reason(),
+                                failure.message(),
+                                failure.coded(),
+                                failure.question(),
+                                FileReading.of(entry))));
             }
             case DUPLICATE -> {
                 Message message = Message.of("file.duplicate").with("note", Message.all(entry.codedNotes()));
@@ -84,7 +92,8 @@ public final class LedgerEvents {
                                         entry.rejectsByRule(),
                                         entry.firstRejects(),
                                         entry.notes(),
-                                        entry.codedNotes())),
+                                        entry.codedNotes(),
+                                        FileReading.of(entry))),
                         StageEvent.ofFile(
                                 file,
                                 time,

@@ -1,11 +1,16 @@
 package io.landfall.job.landing;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -31,8 +36,36 @@ public record Claim(
      * @param command its id
      * @param generation the generation whose raw copy is read
      * @param corrections corrected rows
+     * @param answers what people answered for this file, by the ids of the questions
+     * @param keepsLayout whether the file is read by the layout of that generation
      */
-    public record Reprocess(String command, int generation, Optional<KeptCompanion> corrections) {}
+    public record Reprocess(
+            String command,
+            int generation,
+            Optional<KeptCompanion> corrections,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            Map<String, String> answers,
+
+            boolean keepsLayout) {
+
+        /** Copies the map. */
+        public Reprocess {
+            answers = Map.copyOf(answers);
+        }
+    }
+
+    /** What people answered for its one file. */
+    Map<String, String> ownAnswers() {
+        return reprocess.map(Reprocess::answers).orElse(Map.of());
+    }
+
+    /** All answers that one of its files is read with. */
+    Map<String, String> answersFor(ClaimedFile file) {
+        Map<String, String> all = new HashMap<>(file.lastingAnswers());
+        all.putAll(ownAnswers());
+        return all;
+    }
 
     /** A unit of one file. */
     static Claim of(ClaimedFile file, String contract) {

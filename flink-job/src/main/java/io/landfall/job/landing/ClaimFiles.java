@@ -1,5 +1,6 @@
 package io.landfall.job.landing;
 
+import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -46,17 +47,19 @@ final class ClaimFiles {
     List<Claim> claim(String dataset, List<SettledFile> settled) throws IOException {
         synchronized (history.claimLock(dataset)) {
             List<Claim> claims = new ArrayList<>();
-            List<SettledFile> alone = settled.size() < LEAST_TOGETHER ? settled : together(dataset, settled, claims);
+            LastingAnswers answers = LastingAnswers.read(hdfs, dataset);
+            List<SettledFile> alone =
+                    settled.size() < LEAST_TOGETHER ? settled : together(dataset, settled, answers, claims);
             for (SettledFile file : alone) {
-                claims.add(alone(file));
+                claims.add(alone(file, answers));
             }
             return claims;
         }
     }
 
     /** Claims the files that were never seen before as one unit; gives those that are not in such a unit. */
-    private List<SettledFile> together(String dataset, List<SettledFile> settled, List<Claim> claims)
-            throws IOException {
+    private List<SettledFile> together(
+            String dataset, List<SettledFile> settled, LastingAnswers answers, List<Claim> claims) throws IOException {
         Map<String, SettledFile> byId = new TreeMap<>();
         settled.forEach(file -> byId.put(FileRef.idOf(dataset, file.name()), file));
         Map<String, Claim> openUnits = history.openUnits(dataset, byId.keySet());
@@ -75,7 +78,7 @@ final class ClaimFiles {
             } else if (claim.isPresent() || known.contains(each.getKey())) {
                 alone.add(file);
             } else {
-                fresh.add(ClaimedFile.of(first, file));
+                fresh.add(ClaimedFile.of(first, file, answers));
             }
         }
         claims.addAll(open);
@@ -128,11 +131,11 @@ final class ClaimFiles {
                 .orElse(claim); // sealed since: landing finds its ledger
     }
 
-    private Claim alone(SettledFile settled) throws IOException {
+    private Claim alone(SettledFile settled, LastingAnswers answers) throws IOException {
         String fileId = FileRef.idOf(settled.dataset(), settled.name());
         for (int generation = 1; ; generation++) {
             FileRef file = new FileRef(settled.dataset(), fileId, generation, settled.name());
-            ClaimedFile claimed = ClaimedFile.of(file, settled);
+            ClaimedFile claimed = ClaimedFile.of(file, settled, answers);
             Optional<Claim> open = history.openUnit(file);
             Optional<LedgerEntry> closed = history.entry(file);
             if (closed.isPresent()) {

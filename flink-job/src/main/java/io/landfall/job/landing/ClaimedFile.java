@@ -1,5 +1,9 @@
 package io.landfall.job.landing;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -7,6 +11,7 @@ import io.landfall.job.arrival.ArrivalNotice.CompanionFile;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -18,6 +23,7 @@ import java.util.Optional;
  * @param arrivedAt when it was found to be complete
  * @param checksum what its sidecar file says, as {@code sha256:<hex>} or {@code md5:<hex>}
  * @param companions files that came with it
+ * @param lastingAnswers those of its folder when it was claimed, by the ids of their questions
  */
 public record ClaimedFile(
         FileRef file,
@@ -25,20 +31,36 @@ public record ClaimedFile(
         Instant modified,
         Instant arrivedAt,
         Optional<String> checksum,
-        List<CompanionFile> companions) {
+        List<CompanionFile> companions,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        Map<String, String> lastingAnswers) {
     /** Copies the list. */
     public ClaimedFile {
         companions = List.copyOf(companions);
+        lastingAnswers = Map.copyOf(lastingAnswers);
     }
 
-    static ClaimedFile of(FileRef file, SettledFile settled) {
+    /** Without answers. */
+    public ClaimedFile(
+            FileRef file,
+            long bytes,
+            Instant modified,
+            Instant arrivedAt,
+            Optional<String> checksum,
+            List<CompanionFile> companions) {
+        this(file, bytes, modified, arrivedAt, checksum, companions, Map.of());
+    }
+
+    static ClaimedFile of(FileRef file, SettledFile settled, LastingAnswers answers) {
         return new ClaimedFile(
                 file,
                 settled.bytes(),
                 settled.modified(),
                 settled.settledAt(),
                 settled.checksum(),
-                settled.companions());
+                settled.companions(),
+                answers.forFile(file.name()));
     }
 
     /** Whether it is the version that lies in the inbox. */

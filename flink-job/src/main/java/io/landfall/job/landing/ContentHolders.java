@@ -4,10 +4,11 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,19 +31,36 @@ final class ContentHolders {
         this.history = new FileHistory(hdfs);
     }
 
-    /**
-     * Which files of a unit repeat a content whose rows count or are on their way to: that of an older file, or of one
-     * before them in the unit.
-     *
-     * @param files those that could be read
-     * @param folder where the copy of a unit of one will lie
-     * @param copies where the contents of older files lie; they are added, by the files' keys
-     * @return the file that each repeats, by its own key
-     */
-    Map<String, FileRef> repeated(UnitRef unit, List<CopiedFile> files, String folder, Map<String, RawCopy> copies)
-            throws IOException {
+    /** Whether the files of a claim can be duplicates: new ones, and one that waited or failed and whose content does not count. */
+    boolean mayRepeat(Claim claim) throws IOException {
+        if (claim.reprocess().isEmpty()) {
+            return true;
+        }
+        FileHistory.OfFile known =
+                history.of(claim.unit().dataset(), claim.files().get(0).file().fileId());
+        Optional<String> counting = known.newestSealed().map(LedgerEntry::sha256);
+        return history.source(claim)
+                .filter(source -> source.status() == Status.FAILED && !counting.equals(Optional.of(source.sha256())))
+                .isPresent();
+    }
+
+    /** Enters a file that lands alone and goes on, unless another one holds its content by now; gives that one. */
+    Optional<ContentHolder> enter(CopiedFile file, RawCopy raw) throws IOException {
+        String dataset = file.file().dataset();
+        synchronized (history.contentLock(dataset)) {
+            ContentHolder other =
+                    holders(UnitRef.of(file.file()), List.of(file)).get(file.sha256());
+            if (other == null) {
+                hdfs.write(Layout.content(dataset, file.sha256()), Json.bytes(new ContentHolder(file.file(), raw)));
+            }
+            return Optional.ofNullable(other);
+        }
+    }
+
+    /** The files of other units that have the content of one of these, and whose rows count or are on their way to; by SHA-256. */
+    Map<String, ContentHolder> holders(UnitRef unit, List<CopiedFile> files) throws IOException {
         Map<String, FileRef> first = new LinkedHashMap<>();
-        files.forEach(file -> first.putIfAbsent(file.sha256(), file.file()));
+        files.stream().filter(file -> !file.isRefused()).forEach(file -> first.putIfAbsent(file.sha256(), file.file()));
         Map<String, ContentHolder> holders = history.holders(unit.dataset(), first);
         Set<String> alone = alone(unit, first.keySet());
         for (Map.Entry<String, FileRef> content : first.entrySet()) {
@@ -51,23 +69,7 @@ final class ContentHolders {
                 alone(content.getValue(), sha256).ifPresent(holder -> holders.put(sha256, holder));
             }
         }
-        if (!unit.isOfMany() && holders.isEmpty() && !first.isEmpty()) {
-            String sha256 = files.get(0).sha256();
-            byte[] own = Json.bytes(new ContentHolder(files.get(0).file(), RawCopy.single(folder)));
-            hdfs.write(Layout.content(unit.dataset(), sha256), own);
-        }
-        Map<String, FileRef> repeated = new HashMap<>();
-        for (CopiedFile file : files) {
-            ContentHolder holder = holders.get(file.sha256());
-            FileRef owner = holder == null ? first.getOrDefault(file.sha256(), file.file()) : holder.file();
-            if (holder != null) {
-                copies.put(owner.key(), holder.raw());
-            }
-            if (!owner.key().equals(file.file().key())) {
-                repeated.put(file.file().key(), owner);
-            }
-        }
-        return repeated;
+        return holders;
     }
 
     private Set<String> alone(UnitRef unit, Set<String> hashes) throws IOException {

@@ -48,4 +48,9 @@ record CopiedFile(
         return checksum.equalsIgnoreCase("sha256:" + sha256)
                 || md5.filter(hash -> checksum.equalsIgnoreCase("md5:" + hash)).isPresent();
     }
+
+    /** Whether it can't be processed, whatever someone answers. */
+    boolean isRefused() {
+        return failure.filter(known -> known.question().isEmpty()).isPresent();
+    }
 }

@@ -95,7 +95,7 @@ final class CopyFiles {
                     input(file),
                     md5,
                     place.path(),
-                    () -> new ScanInPassing(contract, rangeBytes, file.bytes(), Map.of()));
+                    () -> new ScanInPassing(contract, rangeBytes, file.bytes(), claim.answersFor(file)));
         } catch (InaccessibleException e) {
             return nothing(CopiedFile.refused(file, e.reason(), e.coded()));
         }
@@ -111,18 +111,21 @@ final class CopyFiles {
             hdfs.publish(copied.temporary(), place.path());
             return Map.of(file.file().key(), place);
         };
-        return new RawCopies(List.of(seen(file, copied.sha256(), copied.md5(), copied.witness())), keeper);
+        return new RawCopies(
+                List.of(seen(file, copied.sha256(), copied.md5(), copied.witness())),
+                Optional.of(new RawCopy(folder + "/" + copied.temporary().getName(), 0)),
+                keeper);
     }
 
     private static RawCopies nothing(CopiedFile file) {
-        return new RawCopies(List.of(file), kept -> Map.of());
+        return new RawCopies(List.of(file), Optional.empty(), kept -> Map.of());
     }
 
     private static CopiedFile seen(ClaimedFile file, String sha256, Optional<String> md5, ScanInPassing scan) {
         try {
             return new CopiedFile(file, sha256, md5, scan.finish(), Optional.empty(), List.of());
         } catch (UnreadableFileException e) {
-            return CopiedFile.failed(file, sha256, e.failure("landing"));
+            return new CopiedFile(file, sha256, md5, Optional.empty(), Optional.of(e.failure("landing")), List.of());
         }
     }
 
@@ -137,7 +140,7 @@ final class CopyFiles {
                 read.stream()
                         .filter(file -> kept.contains(file.copied().file().key()))
                         .toList());
-        return new RawCopies(read.stream().map(SmallFile::copied).toList(), keeper);
+        return new RawCopies(read.stream().map(SmallFile::copied).toList(), Optional.empty(), keeper);
     }
 
     private Map<String, RawCopy> keep(String folder, List<SmallFile> files) throws IOException {
@@ -222,7 +225,8 @@ final class CopyFiles {
         String sha256 = Hashes.sha256(content);
 
         try {
-            Inspection inspection = new InspectContent(contract, rangeBytes).inspect(new BytesOriginal(content));
+            Inspection inspection =
+                    new InspectContent(contract, rangeBytes, file.lastingAnswers()).inspect(new BytesOriginal(content));
             return new CopiedFile(file, sha256, Optional.empty(), Optional.of(inspection), Optional.empty(), List.of());
         } catch (UnreadableFileException e) {
             return CopiedFile.failed(file, sha256, e.failure("landing"));
@@ -255,10 +259,12 @@ final class CopyFiles {
             String sha256 = known.isEmpty() ? sha256(raw.get(), file.bytes()) : known;
             CopiedFile copied =
                     new CopiedFile(file, sha256, Optional.empty(), Optional.empty(), Optional.empty(), companions);
-            return new RawCopies(List.of(copied), kept -> Map.of(file.file().key(), raw.get()));
+            return new RawCopies(
+                    List.of(copied), raw, kept -> Map.of(file.file().key(), raw.get()));
         } catch (IOException e) {
             return new RawCopies(
                     List.of(CopiedFile.failed(file, known, LostFile.ofReprocess(raw.get(), e))),
+                    raw,
                     kept -> Map.of(file.file().key(), raw.get()));
         }
     }

@@ -38,7 +38,14 @@ public final class EraseCopies {
         }
         boolean isHolder = entry.status() != Status.DUPLICATE;
         if (isHolder && !entry.sha256().isEmpty()) {
-            hdfs.delete(Layout.content(entry.file().dataset(), entry.sha256()));
+            String content = Layout.content(entry.file().dataset(), entry.sha256());
+            // A file that waited or failed may have the content that another one holds.
+            if (LostFile.read(hdfs, content, ContentHolder.class)
+                    .filter(holder ->
+                            !holder.file().fileId().equals(entry.file().fileId()))
+                    .isEmpty()) {
+                hdfs.delete(content);
+            }
         }
         if (!unit.isOfMany()) {
             hdfs.deleteFolder(Layout.raw(unit, date));

@@ -278,13 +278,31 @@ public final class FileHistory {
             boolean claimed = hdfs.exists(Layout.claim(UnitRef.of(later)));
             Optional<LedgerEntry> next = entry(later);
             if (next.isEmpty()) {
-                return !claimed;
+                return !claimed || keepsContent(later, sha256);
             }
             Status status = next.get().status();
             alive = !status.decides()
                     || (status == Status.SEALED && next.get().sha256().equals(sha256));
         }
         return false;
+    }
+
+    /** Whether a generation that was just claimed reads this content again. */
+    private boolean keepsContent(FileRef file, String sha256) throws IOException {
+        Optional<Claim> claim = LostFile.read(hdfs, Layout.claim(UnitRef.of(file)), Claim.class);
+        Optional<LedgerEntry> content = claim.isPresent() ? source(claim.get()) : entry(file);
+        return content.filter(entry ->
+                        entry.status() != Status.WITHDRAWN && entry.sha256().equals(sha256))
+                .isPresent();
+    }
+
+    /** The entry whose raw copy a claim reads again, if it does. */
+    Optional<LedgerEntry> source(Claim claim) throws IOException {
+        FileRef file = claim.files().get(0).file();
+        return claim.reprocess().isEmpty()
+                ? Optional.empty()
+                : entry(new FileRef(
+                        file.dataset(), file.fileId(), claim.reprocess().get().generation(), file.name()));
     }
 
     private boolean isKept(LedgerEntry entry) throws IOException {

@@ -1,34 +1,24 @@
 package io.landfall.job.landing;
 
-import io.landfall.contract.dataset.ArrivalRules.Checksum;
 import io.landfall.contract.dataset.ArrivalRules.Duplicates;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
-import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
-import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
-import io.landfall.engine.inspection.InspectContent;
-import io.landfall.engine.inspection.Inspection;
 import io.landfall.engine.inspection.LandedFile;
 import io.landfall.engine.inspection.Manifest;
 import io.landfall.engine.inspection.Manifest.Split;
 import io.landfall.engine.inspection.SqlInputs;
-import io.landfall.format.csv.RecordRange;
-import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.event.LedgerEvents;
-import io.landfall.job.landing.InboxReader.InaccessibleException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.time.Clock;
@@ -36,10 +26,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
@@ -59,7 +47,7 @@ public final class LandUnit {
     private final Clock clock;
     private final Inputs inputs;
     private final CopyFiles copies;
-    private final LandCompanions companions;
+    private final ExamineFile examining;
     private final ContentHolders contents;
     private final FileHistory history;
     private final WriteLedger ledger;
@@ -86,7 +74,7 @@ public final class LandUnit {
         this.hdfs = hdfs;
         this.clock = clock;
         this.copies = new CopyFiles(hdfs, inputs, copy, settings.rangeBytes());
-        this.companions = new LandCompanions(copy, hdfs);
+        this.examining = new ExamineFile(hdfs, new LandCompanions(copy, hdfs), rangeBytes);
         this.contents = new ContentHolders(hdfs);
         this.history = new FileHistory(hdfs);
         this.ledger = new WriteLedger(hdfs, clock);
@@ -130,7 +118,9 @@ public final class LandUnit {
         } catch (InvalidContractException | FileNotFoundException e) {
             Failure failure = LostFile.failure(STAGE, e);
             List<LandedFile> files = claim.files().stream()
-                    .map(file -> stopped(CopiedFile.refused(file, "", Message.NONE), Optional.empty(), failure))
+                    .map(file -> ExaminedFile.stopped(
+                                    CopiedFile.failed(file, "", failure), Optional.of(failure), List.of())
+                            .landed(Optional.empty(), Optional.empty()))
                     .toList();
             return new Manifest(
                     claim.unit(), claim.date(), "", "", clock.instant(), files, List.of(), Optional.empty());
@@ -157,34 +147,22 @@ public final class LandUnit {
     }
 
     private Manifest commit(Claim claim, DatasetContract contract, String folder, RawCopies copied) throws IOException {
-        Map<String, RawCopy> raw = new HashMap<>();
-        Map<String, FileRef> repeated = repeated(claim, contract, folder, copied.files(), raw);
-        Set<String> kept = copied.files().stream()
-                .filter(CopiedFile::isCopied)
-                .map(file -> file.file().key())
-                .filter(key -> !repeated.containsKey(key))
-                .collect(Collectors.toSet());
-        raw.putAll(copied.keeper().keep(kept));
-        List<LandedFile> files = new ArrayList<>();
-        for (CopiedFile file : copied.files()) {
-            FileRef holder = repeated.get(file.file().key());
-            files.add(
-                    holder == null
-                            ? landed(
-                                    claim,
-                                    contract,
-                                    folder,
-                                    file,
-                                    Optional.ofNullable(raw.get(file.file().key())))
-                            : duplicate(file, holder, Optional.ofNullable(raw.get(holder.key()))));
-        }
+        List<LandedFile> files = landed(claim, contract, folder, copied);
         boolean hasKeys = !contract.fileRules().keys().isEmpty();
-        List<Split> splits = PlanSplits.of(files, rangeBytes, contract.format() == FileFormat.CSV, hasKeys);
+        List<Split> splits = PlanSplits.of(files, rangeBytes, contract.format(), hasKeys);
         Optional<SqlInputs> sql = contract.sql().isPresent()
                 ? Optional.of(SqlInputs.now(contract.sql().get(), hdfs))
                 : Optional.empty();
         Manifest manifest = new Manifest(
-                claim.unit(), claim.date(), contract.version(), contract.sha256(), clock.instant(), files, splits, sql);
+                claim.unit(),
+                claim.date(),
+                contract.version(),
+                contract.sha256(),
+                clock.instant(),
+                files,
+                splits,
+                sql,
+                claim.ownAnswers());
         if (splits.isEmpty()) {
             return manifest; // all that is to be known of it stands in the ledger
         }
@@ -195,147 +173,53 @@ public final class LandUnit {
         return manifest;
     }
 
-    private Map<String, FileRef> repeated(
-            Claim claim, DatasetContract contract, String folder, List<CopiedFile> files, Map<String, RawCopy> raw)
+    /** Examines the files and keeps their copies. Only a file that goes on makes later ones with its content duplicates. */
+    private List<LandedFile> landed(Claim claim, DatasetContract contract, String folder, RawCopies copied)
             throws IOException {
-        if (contract.arrival().duplicates() != Duplicates.SKIP
-                || claim.reprocess().isPresent()) {
-            return Map.of();
-        }
-        List<CopiedFile> readable = files.stream()
-                .filter(file -> file.isCopied() && file.failure().isEmpty())
-                .toList();
-        synchronized (history.contentLock(claim.unit().dataset())) {
-            return contents.repeated(claim.unit(), readable, folder, raw);
-        }
-    }
-
-    private LandedFile landed(
-            Claim claim, DatasetContract contract, String folder, CopiedFile copied, Optional<RawCopy> raw)
-            throws IOException {
-        if (copied.failure().isPresent() || raw.isEmpty()) {
-            return stopped(copied, raw, copied.failure().orElseThrow());
-        }
-        try {
-            if (claim.reprocess().isEmpty()) {
-                checkChecksum(copied, contract);
+        boolean skipsDuplicates = contract.arrival().duplicates() == Duplicates.SKIP && contents.mayRepeat(claim);
+        Map<String, ContentHolder> older =
+                new HashMap<>(skipsDuplicates ? contents.holders(claim.unit(), copied.files()) : Map.of());
+        Map<String, FileRef> holders = new HashMap<>();
+        older.forEach((sha256, holder) -> holders.put(sha256, holder.file()));
+        Map<FileRef, FileRef> repeated = new HashMap<>();
+        List<ExaminedFile> files = new ArrayList<>();
+        for (CopiedFile file : copied.files()) {
+            FileRef holder = file.isRefused() ? null : holders.get(file.sha256());
+            if (holder != null) {
+                repeated.put(file.file(), holder);
+                files.add(ExaminedFile.stopped(file, Optional.empty(), file.companions()));
+                continue;
             }
-            Inspection inspection = copied.inspection().isPresent()
-                    ? copied.inspection().get()
-                    : new InspectContent(contract, rangeBytes)
-                            .inspect(hdfs.original(raw.get(), copied.claimed().bytes()));
-            checkRows(inspection, contract);
-            return landed(copied, raw.get(), inspection, companions(contract, folder, copied, inspection));
-        } catch (UnreadableFileException e) {
-            return stopped(copied, raw, e.failure(STAGE));
-        } catch (InaccessibleException e) {
-            return stopped(copied, raw, new Failure(STAGE, e.reason(), e.coded()));
-        } catch (IOException e) {
-            if (claim.reprocess().isEmpty()) {
-                throw e;
+            ExaminedFile examined = examining.examine(claim, contract, file, copied.single());
+            files.add(examined);
+            if (skipsDuplicates && examined.failure().isEmpty()) {
+                holders.put(file.sha256(), file.file());
+                if (!claim.unit().isOfMany()) {
+                    RawCopy place =
+                            claim.reprocess().isPresent() ? copied.single().orElseThrow() : RawCopy.single(folder);
+                    contents.enter(file, place).ifPresent(faster -> {
+                        older.put(file.sha256(), faster);
+                        repeated.put(file.file(), faster.file());
+                    });
+                }
             }
-            return stopped(copied, raw, LostFile.ofReprocess(raw.get(), e));
         }
-    }
-
-    private static void checkRows(Inspection inspection, DatasetContract contract) throws UnreadableFileException {
-        long rows = inspection.ranges().stream().mapToLong(RecordRange::rows).sum();
-        if (rows > FileRules.MOST_ROWS_WITH_KEYS && !contract.fileRules().keys().isEmpty()) {
-            throw new UnreadableFileException(
-                    "too-many-rows",
-                    Message.of("file.many-keys").with("rows", rows).with("max", FileRules.MOST_ROWS_WITH_KEYS));
+        Map<String, RawCopy> raw = new HashMap<>(copied.keeper()
+                .keep(copied.files().stream()
+                        .filter(file -> file.isCopied() && !repeated.containsKey(file.file()))
+                        .map(file -> file.file().key())
+                        .collect(Collectors.toSet())));
+        older.values().forEach(holder -> raw.put(holder.file().key(), holder.raw()));
+        List<LandedFile> landed = new ArrayList<>();
+        for (ExaminedFile file : files) {
+            Optional<FileRef> holder =
+                    Optional.ofNullable(repeated.get(file.copied().file()));
+            landed.add(file.landed(
+                    Optional.ofNullable(
+                            raw.get(holder.orElse(file.copied().file()).key())),
+                    holder));
         }
-    }
-
-    private static void checkChecksum(CopiedFile copied, DatasetContract contract) throws UnreadableFileException {
-        Optional<String> checksum = copied.claimed().checksum();
-        if (checksum.isPresent() && !copied.agrees(checksum.get())) {
-            throw new UnreadableFileException(
-                    "checksum",
-                    Message.of("file.checksum").with("expected", checksum.get()).with("sha256", copied.sha256()));
-        }
-        Checksum wanted = contract.arrival().checksum();
-        if (wanted != Checksum.OPTIONAL && checksum.isEmpty()) {
-            throw new UnreadableFileException(
-                    "no-checksum",
-                    Message.of("file.no-checksum")
-                            .with("file", copied.file().name())
-                            .with("kind", wanted.name().toLowerCase(Locale.ROOT)));
-        }
-    }
-
-    private LandCompanions.Kept companions(
-            DatasetContract contract, String folder, CopiedFile copied, Inspection inspection)
-            throws IOException, InaccessibleException {
-        List<KeptCompanion> came = new ArrayList<>(copied.companions());
-        came.addAll(companions.fromInbox(copied.claimed(), folder));
-        for (Inspection.EntryCompanion inside : inspection.companions()) {
-            came.removeIf(
-                    companion -> companion.name().equals(inside.companion().name()));
-            came.add(companions.fromEntry(
-                    folder,
-                    inside.companion(),
-                    inside.entryName(),
-                    inside.content(),
-                    copied.claimed().modified()));
-        }
-        return companions.complete(came, contract, inspection.charset());
-    }
-
-    private static LandedFile landed(
-            CopiedFile copied, RawCopy raw, Inspection inspection, LandCompanions.Kept companions) {
-        ClaimedFile claimed = copied.claimed();
-        return new LandedFile(
-                        claimed.file(),
-                        claimed.bytes(),
-                        claimed.modified(),
-                        claimed.arrivedAt(),
-                        copied.sha256(),
-                        Optional.of(raw),
-                        Optional.empty(),
-                        Optional.empty(),
-                        inspection.charset(),
-                        inspection.header(),
-                        inspection.entries(),
-                        inspection.ranges(),
-                        inspection.notes(),
-                        companions.companions(),
-                        companions.parameters())
-                .withLayoutOf(inspection);
-    }
-
-    private static LandedFile stopped(CopiedFile copied, Optional<RawCopy> raw, Failure failure) {
-        return stopped(copied, raw, Optional.of(failure), Optional.empty(), List.of());
-    }
-
-    private static LandedFile duplicate(CopiedFile copied, FileRef holder, Optional<RawCopy> raw) {
-        Message note = Message.of("note.same-content").with("file", holder.name());
-        return stopped(copied, raw, Optional.empty(), Optional.of(holder.key()), List.of(note));
-    }
-
-    private static LandedFile stopped(
-            CopiedFile copied,
-            Optional<RawCopy> raw,
-            Optional<Failure> failure,
-            Optional<String> duplicateOf,
-            List<Message> notes) {
-        ClaimedFile claimed = copied.claimed();
-        return new LandedFile(
-                claimed.file(),
-                claimed.bytes(),
-                claimed.modified(),
-                claimed.arrivedAt(),
-                copied.sha256(),
-                raw,
-                failure,
-                duplicateOf,
-                "",
-                List.of(),
-                List.of(),
-                List.of(),
-                notes,
-                claimed.companionsSeen(),
-                Map.of());
+        return landed;
     }
 
     /** Queues the unit for parsing; one of which no file goes on is closed at once. */

@@ -32,7 +32,7 @@ public final class LostFile {
      */
     public static Failure failure(String stage, Exception e) throws IOException {
         if (e instanceof UnreadableFileException unreadable) {
-            return new Failure(stage, unreadable.reason(), unreadable.coded());
+            return unreadable.failure(stage);
         }
         if (e instanceof FileNotFoundException) {
             return new Failure(stage, "missing-on-hdfs", Message.of("file.lost").with("error", firstLine(e)));

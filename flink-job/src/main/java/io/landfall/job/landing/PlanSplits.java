@@ -1,5 +1,7 @@
 package io.landfall.job.landing;
 
+import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.inspection.LandedFile;
 import io.landfall.engine.inspection.Manifest.Split;
 import io.landfall.format.csv.RecordRange;
@@ -15,44 +17,44 @@ final class PlanSplits {
     private static final long RECORD_BYTES = 640;
 
     private final long splitBytes;
-    private final long unitBytes;
+    private final FileFormat declared;
     private final boolean wholeFiles;
     private final List<Split> splits = new ArrayList<>();
     private int from;
     private int to;
     private long bytes;
 
-    private PlanSplits(long splitBytes, boolean delimited, boolean wholeFiles) {
+    private PlanSplits(long splitBytes, FileFormat declared, boolean wholeFiles) {
         this.wholeFiles = wholeFiles;
         this.splitBytes = splitBytes;
-        this.unitBytes = delimited ? 1 : RECORD_BYTES;
+        this.declared = declared;
     }
 
     /**
      * The splits of the files that go on.
      *
      * @param splitBytes of text that a split has at most, unless a range is longer
-     * @param delimited whether ranges are measured in bytes, and not in records
+     * @param declared the format of files without a layout
      * @param wholeFiles whether a file is read by one task, however long it is
      */
-    static List<Split> of(List<LandedFile> files, long splitBytes, boolean delimited, boolean wholeFiles) {
-        PlanSplits plan = new PlanSplits(splitBytes, delimited, wholeFiles);
+    static List<Split> of(List<LandedFile> files, long splitBytes, FileFormat declared, boolean wholeFiles) {
+        PlanSplits plan = new PlanSplits(splitBytes, declared, wholeFiles);
         files.stream().filter(LandedFile::goesOn).forEach(plan::add);
         plan.close();
         return plan.splits;
     }
 
     private void add(LandedFile file) {
-        long all = file.ranges().stream().mapToLong(this::bytes).sum();
+        long all = file.ranges().stream().mapToLong(range -> bytes(file, range)).sum();
         if (bytes + all > splitBytes) {
             close();
         }
         for (RecordRange range : file.ranges()) {
-            if (!wholeFiles && bytes + bytes(range) > splitBytes) {
+            if (!wholeFiles && bytes + bytes(file, range) > splitBytes) {
                 close();
             }
             to++;
-            bytes += bytes(range);
+            bytes += bytes(file, range);
         }
         if (all > splitBytes) {
             close(); // what is left of a large file is not mixed with others
@@ -67,7 +69,8 @@ final class PlanSplits {
         bytes = 0;
     }
 
-    private long bytes(RecordRange range) {
+    private long bytes(LandedFile file, RecordRange range) {
+        long unitBytes = file.layout().map(TableLayout::format).orElse(declared) == FileFormat.CSV ? 1 : RECORD_BYTES;
         return (range.end() - range.start()) * unitBytes;
     }
 }

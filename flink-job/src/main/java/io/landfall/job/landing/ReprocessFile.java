@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -39,8 +40,22 @@ public final class ReprocessFile {
      *
      * @param contract SHA-256 of the contract
      * @param corrections corrected rows, if there are any
+     * @param answers what people answered for this file
+     * @param lasting the lasting answers of its folder
+     * @param keepsLayout whether it is read by its earlier layout
      */
-    public record Terms(String contract, Optional<KeptCompanion> corrections) {}
+    public record Terms(
+            String contract,
+            Optional<KeptCompanion> corrections,
+            Map<String, String> answers,
+            Map<String, String> lasting,
+            boolean keepsLayout) {
+
+        /** Those of an entry, but for the corrections. */
+        static Terms of(LedgerEntry entry, Optional<KeptCompanion> corrections) {
+            return new Terms(entry.contractSha256(), corrections, entry.allAnswers(), Map.of(), true);
+        }
+    }
 
     /** Why a file can't be processed again; for the person who asked. */
     public static final class NotPossibleException extends Exception {
@@ -78,7 +93,32 @@ public final class ReprocessFile {
                 fileId,
                 commandId,
                 known -> known.newest().orElseThrow(),
-                newest -> new Terms(newest.contractSha256(), Optional.empty()));
+                newest -> Terms.of(newest, Optional.empty()));
+    }
+
+    /** Claims the generation after this one, which must still be the newest; see {@link #claim}. */
+    public Claim claimAfter(FileRef file, String commandId, Function<LedgerEntry, Terms> terms)
+            throws IOException, NotPossibleException {
+        return claim(file.dataset(), file.fileId(), commandId, known -> still(file, known.newest()), terms);
+    }
+
+    /** Claims a generation that differs from the one that counts only in its corrections; see {@link #claim}. */
+    public Claim claimCorrected(FileRef file, String commandId, KeptCompanion corrections)
+            throws IOException, NotPossibleException {
+        Source counting = known -> {
+            if (known.newest().flatMap(LedgerEntry::question).isPresent()) {
+                throw new NotPossibleException(Message.of("answer.first").with("file", file.name()));
+            }
+            return still(file, known.newestSealed());
+        };
+        return claim(
+                file.dataset(), file.fileId(), commandId, counting, entry -> Terms.of(entry, Optional.of(corrections)));
+    }
+
+    private static LedgerEntry still(FileRef file, Optional<LedgerEntry> now) throws NotPossibleException {
+        return now.filter(entry -> entry.file().generation() == file.generation())
+                .orElseThrow(() ->
+                        new NotPossibleException(Message.of("answer.changed").with("file", file.name())));
     }
 
     /** Chooses the entry that a new generation goes by. */
@@ -126,9 +166,10 @@ public final class ReprocessFile {
             }
             LedgerEntry source = choice.of(known);
             Terms with = terms.apply(source);
-            Reprocess reprocess = new Reprocess(commandId, source.file().generation(), with.corrections());
+            Reprocess reprocess = new Reprocess(
+                    commandId, source.file().generation(), with.corrections(), with.answers(), with.keepsLayout());
             FileRef next = new FileRef(dataset, fileId, known.next(), name);
-            Claim claim = claim(next, source, with.contract(), reprocess);
+            Claim claim = claim(next, source, with, reprocess);
             if (hdfs.writeNew(Layout.claim(claim.unit()), Json.bytes(claim))) {
                 if (history.entry(claim.files().get(0).file()).isEmpty()) {
                     return claim;
@@ -138,18 +179,19 @@ public final class ReprocessFile {
         }
     }
 
-    private static Claim claim(FileRef file, LedgerEntry source, String contract, Reprocess reprocess) {
+    private static Claim claim(FileRef file, LedgerEntry source, Terms terms, Reprocess reprocess) {
         ClaimedFile claimed = new ClaimedFile(
                 file,
                 source.bytes(),
                 source.modified(),
                 source.timings().getOrDefault(LedgerEntry.ARRIVED, source.modified()),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                terms.lasting());
         return new Claim(
                 UnitRef.of(file),
                 LocalDate.ofInstant(source.modified(), ZoneOffset.UTC),
-                contract,
+                terms.contract(),
                 List.of(claimed),
                 Optional.of(reprocess));
     }

@@ -70,7 +70,7 @@ class StreamTypesTest {
                 LocalDate.EPOCH,
                 "c0ffee",
                 List.of(claimed),
-                Optional.of(new Claim.Reprocess("id", 1, Optional.empty())));
+                Optional.of(new Claim.Reprocess("id", 1, Optional.empty(), Map.of("date-order:day@1f", "DMY"), true)));
         StageEvent result = event(new CommandResult("id", Outcome.DONE, "done"));
         FileResult file = new FileResult(FILE, List.of(RESULT), List.of(new RejectedLine(7, "x")));
         Failure failure = new Failure("s", "r", "m");

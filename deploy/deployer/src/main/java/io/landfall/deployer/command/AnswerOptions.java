@@ -52,6 +52,12 @@ final class AnswerOptions {
      */
     int ask(CommandContext context, Installation installation, String verb, Map<String, String> arguments)
             throws IOException, InterruptedException {
+        return print(context.terminal(), send(context, installation, verb, arguments));
+    }
+
+    /** Sends a command and waits for its answer. */
+    CommandResult send(CommandContext context, Installation installation, String verb, Map<String, String> arguments)
+            throws IOException, InterruptedException {
         Duration longest = patience();
         String commandId = Optional.ofNullable(id).orElseGet(() -> "cli-" + UUID.randomUUID());
         Terminal terminal = context.terminal();
@@ -66,7 +72,7 @@ final class AnswerOptions {
                         + "; the command stands, and is carried out when the" + " job gets to it\nask again with --id "
                         + commandId + "; ./landfall status shows the job");
             }
-            return print(terminal, answer.get());
+            return answer.get();
         }
     }
 
@@ -116,7 +122,8 @@ final class AnswerOptions {
         };
     }
 
-    private static int print(Terminal terminal, CommandResult answer) {
+    /** Prints an answer; returns the exit code. */
+    static int print(Terminal terminal, CommandResult answer) {
         String message = Terminal.plain(answer.message());
         List<String> lines = message.length() > ONE_LINE ? List.of(message.split("; ", -1)) : List.of(message);
         String word = switch (answer.outcome()) {

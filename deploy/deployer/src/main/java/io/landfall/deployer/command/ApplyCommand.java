@@ -1,12 +1,15 @@
 package io.landfall.deployer.command;
 
+import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractReader.Document;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.dataset.TableWidth;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.store.AnsweredAliases;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.deployer.status.Installation;
@@ -75,9 +78,11 @@ final class ApplyCommand implements Callable<Integer> {
             } else {
                 List<Document> documents = documents(installation);
                 applied = contracts.apply(documents, by, new SqlCheckByJob(installation, terminal));
-                ContractReader.readAll(documents).stream()
-                        .flatMap(contract -> TableWidth.warning(contract).stream())
-                        .forEach(warning -> terminal.complain(terminal.busy("Warning: " + warning)));
+                for (DatasetContract contract : ContractReader.readAll(documents)) {
+                    TableWidth.warning(contract)
+                            .ifPresent(warning -> terminal.complain(terminal.busy("Warning: " + warning)));
+                    reportAliases(installation, contract);
+                }
             }
         } catch (InvalidContractException e) {
             throw Refusal.wrongInput(e.getMessage() + "\nnothing was changed");
@@ -91,6 +96,17 @@ final class ApplyCommand implements Callable<Integer> {
         makeFolders(installation, applied.get());
         discardProposals(installation.connections().webHdfs(), applied.get());
         return 0;
+    }
+
+    private void reportAliases(Installation installation, DatasetContract contract) throws IOException {
+        AnsweredAliases aliases =
+                new AnsweredAliases(new WebHdfsFiles(installation.connections().webHdfs()));
+        for (LastingAnswers.Alias alias : aliases.missingIn(contract)) {
+            context.terminal()
+                    .say(contract.dataset() + ": " + alias.column() + " keeps the alias '"
+                            + Terminal.plain(alias.header())
+                            + "' from an answer; ./landfall answer shows how to take it back");
+        }
     }
 
     private List<Document> documents(Installation installation) throws IOException {

@@ -30,6 +30,7 @@ public final class LandfallCommand implements Callable<Integer> {
                 .addSubcommand(new StatusCommand(context))
                 .addSubcommand(new ApplyCommand(context))
                 .addSubcommand(new AcceptCommand(context))
+                .addSubcommand(new AnswerCommand(context))
                 .addSubcommand(new ContractsCommand(context))
                 .addSubcommand(new FetchCommand(context))
                 .addSubcommand(new SendCommand(context))

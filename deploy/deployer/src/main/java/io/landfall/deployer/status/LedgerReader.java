@@ -29,8 +29,13 @@ public final class LedgerReader {
 
     /** The newest generation of every file, by dataset and name. */
     public List<FileStatus> files() throws IOException, InterruptedException {
+        return files(newestEntries());
+    }
+
+    /** The same, from the newest entries that were read before. */
+    List<FileStatus> files(List<LedgerEntry> entries) throws IOException, InterruptedException {
         Map<String, FileStatus> newest = new HashMap<>();
-        for (LedgerEntry entry : newestEntries()) {
+        for (LedgerEntry entry : entries) {
             keep(newest, status(entry));
         }
         for (String dataset : datasets(Layout.QUEUE)) {
@@ -75,7 +80,7 @@ public final class LedgerReader {
                 entry.file().fileId(),
                 entry.file().generation(),
                 entry.file().name(),
-                stage(entry.status()),
+                entry.question().isPresent() ? "waiting" : stage(entry.status()),
                 entry.status() == LedgerEntry.Status.SEALED ? Optional.of(entry.rows()) : Optional.empty(),
                 message(entry));
     }
@@ -91,6 +96,9 @@ public final class LedgerReader {
     }
 
     private static Optional<String> message(LedgerEntry entry) {
+        if (entry.question().isPresent()) {
+            return Optional.of("an answer: " + entry.question().get().text().english());
+        }
         if (entry.status() == LedgerEntry.Status.CORRECTION || entry.status() == LedgerEntry.Status.WITHDRAWN) {
             return Optional.of(String.join("; ", entry.notes()));
         }

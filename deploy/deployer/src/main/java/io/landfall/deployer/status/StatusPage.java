@@ -2,7 +2,10 @@ package io.landfall.deployer.status;
 
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.FileReading;
+import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.message.Message;
 import io.landfall.deployer.terminal.Terminal;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +48,11 @@ public final class StatusPage {
         lines.add(terminal.strong("Files"));
         lines.addAll(files(status.files()));
         status.paused().forEach(paused -> lines.add(paused(paused)));
+        if (!status.questions().isEmpty()) {
+            lines.add("");
+            lines.add(terminal.strong("Questions"));
+            status.questions().forEach(question -> question.lines(terminal).forEach(line -> lines.add("  " + line)));
+        }
         if (!status.proposed().isEmpty()) {
             lines.add("");
             lines.add(terminal.strong("New datasets"));
@@ -59,6 +67,19 @@ public final class StatusPage {
                 .forEach(report ->
                         lines.add("  %-9s %s".formatted(bytes(report.bytes()), Terminal.plain(report.path()))));
         status.problems().forEach(problem -> lines.add(terminal.bad(Terminal.plain(problem))));
+        return lines;
+    }
+
+    /** One file with its layout, the lines that were left out, its notes and answers, and its question. */
+    public List<String> details(LedgerEntry entry) {
+        List<String> facts = new ArrayList<>();
+        FileReading.of(entry).ifPresent(reading -> facts.addAll(Message.inEnglish(reading.lines())));
+        entry.notes().forEach(note -> facts.add("note: " + note));
+        entry.allAnswers().forEach((question, choice) -> facts.add("answer to " + question + ": " + choice));
+        List<String> lines =
+                new ArrayList<>(List.of(file(LedgerReader.status(entry), 0).strip()));
+        facts.forEach(fact -> lines.add("  " + Terminal.plain(fact)));
+        OpenQuestion.among(List.of(entry)).forEach(question -> lines.addAll(question.lines(terminal)));
         return lines;
     }
 

@@ -9,6 +9,7 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.text.FileErrors;
 import io.landfall.deployer.Connections;
 import io.landfall.deployer.flink.FlinkRest;
@@ -25,6 +26,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads the status of an installation. A part that is down is reported, and never an exception. */
 public final class StatusReader {
@@ -50,7 +53,8 @@ public final class StatusReader {
         JobStatus job = installation.isRunning("jobmanager")
                 ? job(Optional.ofNullable(services.get("job")))
                 : JobStatus.absent(Optional.empty());
-        List<FileStatus> files = hdfs ? files() : List.of();
+        List<LedgerEntry> entries = hdfs ? entries() : List.of();
+        List<FileStatus> files = hdfs ? files(entries) : List.of();
         List<PausedDataset> paused = hdfs ? paused() : List.of();
         List<ProposedDataset> proposed = hdfs ? proposed() : List.of();
         problems.addAll(installation.folderProblems());
@@ -64,7 +68,8 @@ public final class StatusReader {
                 && job.state().equals("RUNNING")
                 && job.problem().isEmpty()
                 && problems.isEmpty();
-        return new SystemStatus(healthy, processes, job, files, reports, paused, proposed, problems);
+        return new SystemStatus(
+                healthy, processes, job, files, reports, paused, proposed, questions(entries, files), problems);
     }
 
     private void kafkaFailed(IOException e) {
@@ -139,7 +144,27 @@ public final class StatusReader {
         }
     }
 
-    private List<FileStatus> files() throws InterruptedException {
+    private List<LedgerEntry> entries() throws InterruptedException {
+        try {
+            return new LedgerReader(installation.connections().webHdfs()).newestEntries();
+        } catch (IOException e) {
+            hdfsFailed(e);
+            return List.of();
+        }
+    }
+
+    /** A file whose next generation is on its way no longer waits. */
+    private static List<OpenQuestion> questions(List<LedgerEntry> entries, List<FileStatus> files) {
+        Set<String> waiting = files.stream()
+                .filter(file -> file.stage().equals("waiting"))
+                .map(FileStatus::fileId)
+                .collect(Collectors.toSet());
+        return OpenQuestion.among(entries.stream()
+                .filter(entry -> waiting.contains(entry.file().fileId()))
+                .toList());
+    }
+
+    private List<FileStatus> files(List<LedgerEntry> entries) throws InterruptedException {
         InboxFiles inbox = new InboxFiles(this::isInInbox);
         if (kafka) {
             try (EventReader events =
@@ -150,7 +175,7 @@ public final class StatusReader {
             }
         }
         try {
-            return inbox.with(new LedgerReader(installation.connections().webHdfs()).files());
+            return inbox.with(new LedgerReader(installation.connections().webHdfs()).files(entries));
         } catch (IOException e) {
             hdfsFailed(e);
             return List.of();

@@ -12,6 +12,7 @@ import java.util.List;
  * @param reports documents in the outbox
  * @param paused datasets whose files wait on HDFS
  * @param proposed datasets for which a contract is proposed
+ * @param questions what files wait with
  * @param problems folders that can't be used, and what could not be found out
  */
 public record SystemStatus(
@@ -22,6 +23,7 @@ public record SystemStatus(
         List<ReportFile> reports,
         List<PausedDataset> paused,
         List<ProposedDataset> proposed,
+        List<OpenQuestion> questions,
         List<String> problems) {
 
     /** Copies the lists. */
@@ -31,6 +33,7 @@ public record SystemStatus(
         reports = List.copyOf(reports);
         paused = List.copyOf(paused);
         proposed = List.copyOf(proposed);
+        questions = List.copyOf(questions);
         problems = List.copyOf(problems);
     }
 }

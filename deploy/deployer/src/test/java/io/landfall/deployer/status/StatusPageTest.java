@@ -148,6 +148,7 @@ class StatusPageTest {
                 List.of(new ReportFile("weather/a.pdf", 2048, NOW)),
                 List.of(new PausedDataset("weather", "2026-01-01T11:00:00Z", "cli:\u001bann")),
                 List.of(new ProposedDataset("rivers", 3000, 2990)),
+                List.of(),
                 List.of());
     }
 }

@@ -1,0 +1,91 @@
+package io.landfall.bot.file;
+
+import io.landfall.bot.command.ButtonAction;
+import io.landfall.bot.command.ButtonCall;
+import io.landfall.bot.command.CommandCall;
+import io.landfall.bot.control.PendingCommand;
+import io.landfall.bot.control.PendingCommands;
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.outgoing.Button;
+import io.landfall.bot.outgoing.OutgoingMessages;
+import io.landfall.bot.person.Role;
+import io.landfall.bot.text.Texts;
+import io.landfall.contract.layout.FileRef;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The buttons that answer a question, and those that take the answers of a file back. */
+public final class AnswerButton implements ButtonAction {
+    static final String WORD = "answer";
+
+    private static final String REOPEN = "reopen";
+
+    private final FileStates files;
+    private final PendingCommands commands;
+    private final OutgoingMessages messages;
+
+    /** Takes its parts. */
+    public AnswerButton(FileStates files, PendingCommands commands, OutgoingMessages messages) {
+        this.files = files;
+        this.commands = commands;
+        this.messages = messages;
+    }
+
+    /** The buttons that take the answers of a file back. */
+    static List<List<Button>> reopening(FileRef file, Texts texts) {
+        return Stream.of("file", "all")
+                .map(scope -> List.of(new Button(
+                        texts.get("question.reopen." + scope), WORD + ":" + file.key() + ":" + REOPEN + "-" + scope)))
+                .toList();
+    }
+
+    /** The verb of the command that a button stands for, here and on the page. */
+    static String verb(String action) {
+        return action.startsWith(REOPEN) ? REOPEN : WORD;
+    }
+
+    /** The arguments of that command; empty if there is no such button. */
+    static Optional<Map<String, String>> arguments(FileState state, String action) {
+        if (!action.matches(REOPEN + "-(file|all)")) {
+            return Asked.arguments(state, action);
+        }
+        return Optional.of(Map.of(
+                "dataset",
+                state.file().dataset(),
+                "fileId",
+                state.file().fileId(),
+                "allFiles",
+                String.valueOf(action.endsWith("all"))));
+    }
+
+    @Override
+    public String word() {
+        return WORD;
+    }
+
+    @Override
+    public Role role() {
+        return Role.needed(WORD);
+    }
+
+    @Override
+    public String press(Transaction transaction, ButtonCall press) {
+        String action = press.argument().substring(press.argument().indexOf(':') + 1);
+        Optional<Map<String, String>> arguments =
+                files.find(transaction, press).flatMap(state -> arguments(state, action));
+        if (arguments.isEmpty()) {
+            return press.texts().get("unknown-file");
+        }
+        CommandCall asked = press.asCommand();
+        PendingCommand command = PendingCommand.of(
+                press.texts().get("answer") + ": " + arguments.get().get("dataset"));
+        messages.put(
+                transaction,
+                asked.messageKey(),
+                press.chatId(),
+                commands.publish(transaction, asked, verb(action), arguments.get(), command));
+        return "";
+    }
+}

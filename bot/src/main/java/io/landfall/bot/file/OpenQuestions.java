@@ -1,0 +1,130 @@
+package io.landfall.bot.file;
+
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.outgoing.Chats;
+import io.landfall.bot.outgoing.Content;
+import io.landfall.bot.outgoing.OutgoingMessages;
+import io.landfall.bot.person.Person;
+import io.landfall.bot.text.Texts;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.reading.Question;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Knows which files wait with the same question, and keeps one message for each question in the subscribed chats. */
+public final class OpenQuestions {
+    private static final int MAX_NAMES = 5;
+
+    private final Datasets datasets;
+    private final Chats chats;
+    private final OutgoingMessages messages;
+
+    /** Takes its parts. */
+    public OpenQuestions(Datasets datasets, Chats chats, OutgoingMessages messages) {
+        this.datasets = datasets;
+        this.chats = chats;
+        this.messages = messages;
+    }
+
+    /** A question from when a file raises it until none waits. If it comes up again, it gets a new message. */
+    private record Round(String questionKey, String askedWith) {}
+
+    /** Takes up the new state of a file. */
+    void update(Transaction transaction, FileState state, Instant happened) {
+        if (state.failed()
+                .filter(failure -> failure.reason().equals(Question.REASON))
+                .isEmpty()) {
+            return;
+        }
+        FileRef file = state.file();
+        Optional<Round> before = round(transaction, "file_key", file.key());
+        Optional<String> key = key(state);
+        if (key.isPresent() && before.isEmpty()) {
+            Round round = round(transaction, "question_key", key.get()).orElse(new Round(key.get(), file.key()));
+            transaction.update(
+                    "insert into asking_file (file_key, question_key, asked_with) values (?, ?, ?)",
+                    file.key(),
+                    round.questionKey(),
+                    round.askedWith());
+            show(transaction, round, file.dataset(), happened);
+        } else if (key.isEmpty() && before.isPresent()) {
+            transaction.update("delete from asking_file where file_key = ?", file.key());
+            show(transaction, before.get(), file.dataset(), happened);
+        }
+    }
+
+    private static Optional<String> key(FileState state) {
+        return state.openQuestion().map(question -> FileRef.idOf(state.file().dataset(), question.id()));
+    }
+
+    private static Optional<Round> round(Transaction transaction, String column, String value) {
+        return transaction.first(
+                "select question_key, asked_with from asking_file where " + column + " = ? limit 1",
+                row -> new Round(row.getString(1), row.getString(2)),
+                value);
+    }
+
+    private void show(Transaction transaction, Round round, String dataset, Instant happened) {
+        Optional<Asked> asked = find(transaction, round.questionKey());
+        for (long chatId : chats.subscribed(transaction, happened, dataset)) {
+            Texts texts = messages.texts(transaction, chatId);
+            messages.put(
+                    transaction,
+                    "question:" + round.askedWith() + ":" + chatId,
+                    chatId,
+                    asked.map(open -> text(open, texts))
+                            .orElseGet(() -> Content.Text.of(texts.get("question.closed"))));
+        }
+    }
+
+    /** The message of a question. */
+    Content.Text text(Asked asked, Texts texts) {
+        return QuestionText.of(asked, datasets.title(asked.file().dataset()), texts);
+    }
+
+    /** The question of a file with all files that share it, if the file waits. */
+    Optional<Asked> sharedBy(Transaction transaction, FileState state) {
+        return key(state).flatMap(key -> find(transaction, key));
+    }
+
+    /** The oldest open questions of the datasets that a person sees. */
+    List<Asked> oldest(Transaction transaction, Person person, int max) {
+        return transaction
+                .query(
+                        "select question_key, dataset from asking_file join landed_file using (file_key)"
+                                + " group by question_key, dataset order by min(asking_file.seq)",
+                        row -> Map.entry(row.getString(1), row.getString(2)))
+                .stream()
+                .filter(open -> person.sees(open.getValue()))
+                .limit(max)
+                .flatMap(open -> find(transaction, open.getKey()).stream())
+                .toList();
+    }
+
+    /** How many files wait. */
+    long waiting(Transaction transaction) {
+        return transaction
+                .first("select count(*) from asking_file", row -> row.getLong(1))
+                .orElse(0L);
+    }
+
+    private static Optional<Asked> find(Transaction transaction, String key) {
+        List<FileState> first = transaction.query(
+                "select body from asking_file join landed_file using (file_key)"
+                        + " where question_key = ? order by asking_file.seq limit ?",
+                FileStates::read,
+                key,
+                MAX_NAMES);
+        long count = transaction
+                .first("select count(*) from asking_file where question_key = ?", row -> row.getLong(1), key)
+                .orElse(0L);
+        return first.stream()
+                .findFirst()
+                .flatMap(FileState::question)
+                .map(question ->
+                        new Asked(question, first.stream().map(FileState::file).toList(), count, true));
+    }
+}

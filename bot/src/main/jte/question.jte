@@ -1,0 +1,36 @@
+@import io.landfall.bot.file.Asked
+@import io.landfall.bot.text.Texts
+@import io.landfall.contract.answer.Choices
+@import io.landfall.contract.reading.Question
+@import java.util.List
+@param Texts texts
+@param Asked asked
+<div class="question">
+  <p class="text"><bdi>${texts.said(asked.question().text())}</bdi></p>
+  <div class="choices">
+    @for(int place = 0; place < asked.question().choices().size(); place++)
+      !{Question.Choice choice = asked.question().choices().get(place);}
+      <div class="choice" role="group" aria-label="${texts.said(choice.label())}">
+        <p class="text"><bdi>${texts.said(choice.label())}</bdi></p>
+        @if(!choice.rows().isEmpty())
+          <div class="wide" tabindex="0">
+            <table class="sample">
+              <thead><tr>@for(String column : choice.columns())<th scope="col"><bdi>${column}</bdi></th>@endfor</tr></thead>
+              <tbody>
+                @for(List<String> row : choice.rows())
+                  <tr>@for(String value : row)<td><bdi>${value}</bdi></td>@endfor</tr>
+                @endfor
+              </tbody>
+            </table>
+          </div>
+        @endif
+        <p class="actions">
+          <button class="${choice.value().equals(Question.REFUSE) ? "danger" : "main"}" data-post="/files/${asked.file().key()}/answer/${asked.action(place, false)}">${texts.get("question.choose", asked.count())}</button>
+          @if(Choices.canLast(asked.question(), choice))
+            <button data-post="/files/${asked.file().key()}/answer/${asked.action(place, true)}">${texts.get("question.lasting")}</button>
+          @endif
+        </p>
+      </div>
+    @endfor
+  </div>
+</div>

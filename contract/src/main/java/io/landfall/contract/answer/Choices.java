@@ -1,0 +1,68 @@
+package io.landfall.contract.answer;
+
+import io.landfall.contract.reading.Question;
+import java.util.List;
+import java.util.Optional;
+
+/** How commands and events name the choices of a question. */
+public final class Choices {
+    private static final int MAX_ARGUMENT_LENGTH = 500;
+    private static final int MAX_CHOICES = 4;
+    private static final int MAX_NAME_LENGTH = 400;
+    private static final int MAX_ROWS = 5;
+    private static final int MAX_COLUMNS = 20;
+    private static final int MAX_CELL_LENGTH = 100;
+
+    private Choices() {}
+
+    /** The value of a choice as it fits into a command. */
+    public static String argument(Question.Choice choice) {
+        return beginning(choice.value(), MAX_ARGUMENT_LENGTH).strip();
+    }
+
+    /** The choice that a command means. */
+    public static Optional<Question.Choice> find(Question question, String argument) {
+        return question.choices().stream()
+                .filter(choice -> argument(choice).equals(argument))
+                .findFirst();
+    }
+
+    /** Whether a choice can hold for later files. No file is refused before someone has seen it. */
+    public static boolean canLast(Question question, Question.Choice choice) {
+        return question.kind().canLast() && !choice.value().equals(Question.REFUSE);
+    }
+
+    /** The question as it fits into an event. */
+    public static Question shortened(Question question) {
+        List<Question.Choice> choices = question.choices().stream()
+                .limit(MAX_CHOICES)
+                .map(choice -> new Question.Choice(
+                        argument(choice),
+                        choice.label().shortened(),
+                        cells(choice.columns()),
+                        choice.rows().stream()
+                                .limit(MAX_ROWS)
+                                .map(Choices::cells)
+                                .toList()))
+                .toList();
+        return new Question(
+                question.kind(),
+                beginning(question.subject(), MAX_NAME_LENGTH),
+                beginning(question.scope(), MAX_NAME_LENGTH),
+                question.text().shortened(),
+                choices);
+    }
+
+    private static List<String> cells(List<String> row) {
+        return row.stream()
+                .limit(MAX_COLUMNS)
+                .map(cell -> beginning(cell, MAX_CELL_LENGTH).equals(cell)
+                        ? cell
+                        : beginning(cell, MAX_CELL_LENGTH - 1) + "…")
+                .toList();
+    }
+
+    private static String beginning(String text, int length) {
+        return text.substring(0, text.offsetByCodePoints(0, Math.min(length, text.codePointCount(0, text.length()))));
+    }
+}

@@ -1,0 +1,88 @@
+package io.landfall.contract.answer;
+
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.LedgerFiles;
+import io.landfall.contract.message.Message;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The answers of a dataset that hold from now on.
+ *
+ * @param answers the oldest first
+ */
+public record LastingAnswers(List<Lasting> answers) {
+
+    /** Copies the list. */
+    public LastingAnswers {
+        answers = List.copyOf(answers);
+    }
+
+    /**
+     * One answer.
+     *
+     * @param question the question's id
+     * @param folder of the files that it holds for, below the dataset's; external text
+     * @param choice the value of the choice
+     * @param label the choice for people
+     * @param alias what it added to the contract; such an answer holds through the contract, for all folders
+     */
+    public record Lasting(
+            String question,
+            String folder,
+            String choice,
+            Message label,
+            Optional<Alias> alias,
+            String by,
+            Instant at) {}
+
+    /** Another header of a column. */
+    public record Alias(String column, String header) {}
+
+    /** Reads those of a dataset. */
+    public static LastingAnswers read(LedgerFiles files, String dataset) throws IOException {
+        return files.read(Layout.answers(dataset))
+                .map(json -> Json.read(json, LastingAnswers.class))
+                .orElse(new LastingAnswers(List.of()));
+    }
+
+    /** The folder in the name of a file; empty for the dataset's own. */
+    public static String folderOf(String name) {
+        return name.substring(0, Math.max(0, name.lastIndexOf('/')));
+    }
+
+    /** The choices that hold for the file with this name, by the ids of their questions. */
+    public Map<String, String> forFile(String name) {
+        return answers.stream()
+                .filter(answer -> answer.alias().isEmpty() && answer.folder().equals(folderOf(name)))
+                .collect(Collectors.toMap(Lasting::question, Lasting::choice));
+    }
+
+    /** What answers added to the contract. */
+    public List<Alias> aliases() {
+        return answers.stream()
+                .flatMap(answer -> answer.alias().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** With an answer in place of an earlier one for its question and folder. */
+    public LastingAnswers with(Lasting answer) {
+        LastingAnswers others = without(
+                old -> old.question().equals(answer.question()) && old.folder().equals(answer.folder()));
+        return new LastingAnswers(
+                Stream.concat(others.answers.stream(), Stream.of(answer)).toList());
+    }
+
+    /** Without some answers. */
+    public LastingAnswers without(Predicate<Lasting> unwanted) {
+        return new LastingAnswers(answers.stream().filter(unwanted.negate()).toList());
+    }
+}

@@ -1,0 +1,74 @@
+package io.landfall.contract.ledger;
+
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.LeftOut;
+import io.landfall.contract.reading.Table;
+import io.landfall.contract.reading.TableLayout;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How a file was read, for people.
+ *
+ * @param lines its layout, then what was left out, by kind
+ * @param answered whether that depends on answers
+ */
+public record FileReading(List<Message> lines, boolean answered) {
+
+    /** Shortens the lines. */
+    public FileReading {
+        lines = lines.stream()
+                .limit(1L + LeftOut.Kind.values().length)
+                .map(Message::shortened)
+                .toList();
+    }
+
+    /** Empty if the entry has neither a layout nor answers. */
+    public static Optional<FileReading> of(LedgerEntry entry) {
+        List<Message> lines = entry.layout().map(FileReading::inWords).orElse(List.of());
+        boolean answered = !entry.allAnswers().isEmpty();
+        return lines.isEmpty() && !answered ? Optional.empty() : Optional.of(new FileReading(lines, answered));
+    }
+
+    private static List<Message> inWords(TableLayout layout) {
+        Map<LeftOut.Kind, LeftOut> byKind = new EnumMap<>(LeftOut.Kind.class);
+        for (Table table : layout.tables()) {
+            table.lines()
+                    .leftOut()
+                    .forEach(lines -> byKind.merge(
+                            lines.kind(),
+                            lines,
+                            (first, next) -> new LeftOut(first.kind(), first.count() + next.count(), first.first())));
+        }
+        List<Message> words = new ArrayList<>(List.of(layout.inWords()));
+        for (LeftOut lines : byKind.values()) {
+            Message kind = name(lines.kind());
+            words.add(
+                    lines.first().isEmpty()
+                            ? Message.of("left-out.count").with("kind", kind).with("count", lines.count())
+                            : Message.of("left-out.lines")
+                                    .with("kind", kind)
+                                    .with("count", Math.min(2, lines.count()))
+                                    .with("lines", Phrases.some(lines.first(), lines.count())));
+        }
+        return words;
+    }
+
+    private static Message name(LeftOut.Kind kind) {
+        return switch (kind) {
+            case TITLE -> Message.of("left-out.title");
+            case BLANK -> Message.of("left-out.blank");
+            case SEPARATOR -> Message.of("left-out.separator");
+            case REPEATED_HEADER -> Message.of("left-out.repeated-header");
+            case UNITS -> Message.of("left-out.units");
+            case GROUP_HEADING -> Message.of("left-out.group-heading");
+            case SUBTOTAL -> Message.of("left-out.subtotal");
+            case TOTAL -> Message.of("left-out.total");
+            case FOOTER -> Message.of("left-out.footer");
+        };
+    }
+}

@@ -1,0 +1,55 @@
+package io.landfall.contract.store;
+
+import io.landfall.contract.answer.LastingAnswers;
+import io.landfall.contract.answer.LastingAnswers.Alias;
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ContractReader.Document;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.ledger.LedgerFiles;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The aliases that answers added to contracts in force. The documents that people keep in a folder lack them. */
+public final class AnsweredAliases {
+    private final LedgerFiles files;
+    private final ContractStore store;
+
+    /** Reads these files. */
+    public AnsweredAliases(LedgerFiles files) {
+        this.files = files;
+        this.store = new ContractStore(files);
+    }
+
+    /** Those that a contract lacks, and gets when it is applied. What the contract itself says about a header wins. */
+    public List<Alias> missingIn(DatasetContract contract) throws IOException {
+        List<Alias> answered = LastingAnswers.read(files, contract.dataset()).aliases();
+        if (answered.isEmpty() || contract.reading().mode() == ReadingRules.Mode.STRICT) {
+            return List.of();
+        }
+        Optional<String> sha256 = store.current().map(set -> set.contracts().get(contract.dataset()));
+        if (sha256.isEmpty()) {
+            return List.of();
+        }
+        Map<String, List<String>> inForce =
+                store.contract(contract.dataset(), sha256.get()).reading().aliases();
+        return answered.stream()
+                .filter(alias -> inForce.getOrDefault(alias.column(), List.of()).contains(alias.header()))
+                .filter(alias -> contract.columns().stream().map(Column::name).anyMatch(alias.column()::equals))
+                .filter(alias -> contract.columns().stream()
+                        .noneMatch(column -> column.source().equals(alias.header())
+                                || contract.reading().aliasesOf(column).contains(alias.header())))
+                .toList();
+    }
+
+    /** The document of a contract with what it lacks; the same object if that is nothing. */
+    Document addTo(Document document, DatasetContract contract) throws IOException {
+        Document complete = document;
+        for (Alias alias : missingIn(contract)) {
+            complete = new Document(document.name(), new AliasEditor(complete.content()).with(alias));
+        }
+        return complete;
+    }
+}

@@ -1,0 +1,62 @@
+package io.landfall.contract.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.answer.LastingAnswers.Alias;
+import io.landfall.contract.dataset.ContractReader;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class AliasEditorTest {
+    private static final String HEAD = """
+            # 📦 Продажи
+            apiVersion: v3.1.0
+            kind: DataContract
+            id: sales
+            version: 1.0.0
+            status: active
+            schema:
+            - name: rows
+              properties:
+            """;
+    private static final String BLOCK = "- logicalType: number\n  name: total # why\n";
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "- {name: total, logicalType: number} # why",
+                "- {name: total, logicalType: number, customProperties: []} # why",
+                BLOCK,
+                BLOCK + "  customProperties:\n  - {property: landfall.unit, value: kg}",
+                BLOCK + "  customProperties:\n    - {property: landfall.aliases, value: [old]}",
+                BLOCK + "  customProperties:\n    - property: landfall.aliases\n      value:\n      - old"
+            })
+    void changesOnlyTheAliasesHoweverAColumnIsWritten(String column) {
+        Alias alias = new Alias("total", "Сумма: \"net\" - #1, [€] \\");
+        for (String yaml :
+                List.of(HEAD + column.indent(2), "\uFEFF" + (HEAD + column.indent(2)).replace("\n", "\r\n"))) {
+            String sql = "\n--- # sql\nCREATE VIEW valid AS SELECT * FROM rows; -- a: b: {\n";
+            byte[] before = (yaml + sql).getBytes(StandardCharsets.UTF_8);
+            byte[] added = new AliasEditor(before).with(alias);
+            byte[] removed = new AliasEditor(added).without(alias);
+
+            assertThat(aliases(added)).contains(alias.header()).containsAll(aliases(before));
+            assertThat(new String(added, StandardCharsets.UTF_8))
+                    .contains("# 📦 Продажи", "# why")
+                    .endsWith(sql);
+            assertThat(new AliasEditor(added).with(alias)).isEqualTo(added);
+            assertThat(aliases(removed)).isEqualTo(aliases(before));
+            assertThat(aliases(new AliasEditor(removed).without(new Alias("total", "old"))))
+                    .isEmpty();
+        }
+    }
+
+    private static List<String> aliases(byte[] document) {
+        return ContractReader.read("sales.odcs.yaml", document)
+                .reading()
+                .aliases()
+                .getOrDefault("total", List.of());
+    }
+}

@@ -1,0 +1,76 @@
+package io.landfall.deployer.status;
+
+import io.landfall.contract.answer.Preview;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.Question;
+import io.landfall.deployer.terminal.Terminal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * A question with all files that wait for its answer.
+ *
+ * @param text the question in English
+ * @param question as the first of the files has it, with that file's rows
+ */
+public record OpenQuestion(String dataset, String id, String text, Question question, List<FileRef> files) {
+    private static final int MAX_NAMES = 5;
+    private static final int MAX_COLUMNS = 6;
+
+    /** Copies the list. */
+    public OpenQuestion {
+        files = List.copyOf(files);
+    }
+
+    /** The questions among the newest entries of files, each once. */
+    public static List<OpenQuestion> among(List<LedgerEntry> newest) {
+        Map<String, List<LedgerEntry>> byQuestion = newest.stream()
+                .filter(entry -> entry.question().isPresent())
+                .sorted(Comparator.comparing(entry -> entry.file().name()))
+                .collect(Collectors.groupingBy(
+                        entry -> entry.file().dataset() + " "
+                                + entry.question().orElseThrow().id(),
+                        TreeMap::new,
+                        Collectors.toList()));
+        return byQuestion.values().stream().map(OpenQuestion::of).toList();
+    }
+
+    private static OpenQuestion of(List<LedgerEntry> waiting) {
+        Question question = waiting.get(0).question().orElseThrow();
+        return new OpenQuestion(
+                waiting.get(0).file().dataset(),
+                question.id(),
+                question.text().english(),
+                question,
+                waiting.stream().map(LedgerEntry::file).toList());
+    }
+
+    /** The question, each answer with its first rows, and the command that gives one. */
+    public List<String> lines(Terminal terminal) {
+        List<String> lines = new ArrayList<>();
+        lines.add(dataset + ": " + terminal.busy(Terminal.plain(text)));
+        lines.add("  waiting: "
+                + Terminal.plain(Phrases.first(files.stream().map(FileRef::name).toList(), MAX_NAMES)
+                        .english()));
+        for (int i = 0; i < question.choices().size(); i++) {
+            Question.Choice choice = question.choices().get(i);
+            lines.add("  " + (i + 1) + ") " + Terminal.plain(choice.label().english()));
+            Preview.lines(question, choice, MAX_COLUMNS)
+                    .forEach(row -> lines.add("       " + terminal.dim(Terminal.plain(row))));
+        }
+        lines.add("  ./landfall answer " + dataset + " <number> --question " + shellWord(id)
+                + (question.kind().canLast() ? " [--from-now-on]" : ""));
+        return lines;
+    }
+
+    /** An id as people can copy it into a shell. */
+    public static String shellWord(String id) {
+        return id.matches("[\\w:@.-]+") ? id : "'" + Terminal.plain(id).replace("'", "'\\''") + "'";
+    }
+}
