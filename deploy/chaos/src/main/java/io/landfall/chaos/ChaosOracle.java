@@ -1,5 +1,6 @@
 package io.landfall.chaos;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
@@ -29,6 +30,7 @@ final class ChaosOracle {
     private final WebHdfs hdfs;
     private final Findings findings = new Findings();
     private final Map<String, String> entryOfPart = new HashMap<>();
+    private final Map<String, List<String>> questionsOfFile = new HashMap<>();
 
     ChaosOracle(ChaosPlan plan, WebHdfs hdfs) {
         this.plan = plan;
@@ -58,8 +60,14 @@ final class ChaosOracle {
         try (StoredParts stored = new StoredParts(hdfs, copies)) {
             for (PlannedFile file : plan.files()) {
                 SealedFile entry = entries.get(file.path());
+                List<String> asked = questionsOfFile.getOrDefault(file.path(), List.of());
+                if (!asked.equals(file.mess().questions())) {
+                    findings.deviation(file.path() + " asked " + asked + " instead of "
+                            + file.mess().questions());
+                }
                 if (entry == null) {
-                    findings.unsealed(file.path() + " has no ledger entry");
+                    findings.unsealed(
+                            file.path() + (asked.isEmpty() ? " has no ledger entry" : " still waits for an answer"));
                 } else if (!entry.isSealed()) {
                     findings.unsealed(file.path() + ": " + entry.failure() + "; its entry: " + entry.path());
                 } else {
@@ -70,11 +78,11 @@ final class ChaosOracle {
         return findings;
     }
 
-    /** The ledger entry of every file by dataset and name. A file has one generation, since none is changed. */
+    /** The ledger entry of every file by dataset and name. No file is changed, so only a question gives it a further generation. */
     private Map<String, SealedFile> entries() throws IOException, InterruptedException {
         Map<String, SealedFile> entries = new TreeMap<>();
-        for (Dialect dialect : Dialect.values()) {
-            for (String folder : List.of(Layout.ledger(dialect.dataset()), Layout.ledgerOfMany(dialect.dataset()))) {
+        for (String dataset : PlannedFile.datasets()) {
+            for (String folder : List.of(Layout.ledger(dataset), Layout.ledgerOfMany(dataset))) {
                 for (WebHdfs.Entry found : hdfs.list(folder)) {
                     if (!found.folder() && !found.name().startsWith(".")) {
                         keep(folder + "/" + found.name(), entries);
@@ -89,6 +97,13 @@ final class ChaosOracle {
     private void keep(String path, Map<String, SealedFile> entries) throws IOException, InterruptedException {
         for (String json : hdfs.read(path).lines().toList()) {
             SealedFile entry = new SealedFile(path, Json.mapper().readTree(json));
+            JsonNode question = entry.json().at("/failure/question/kind");
+            if (question.isTextual()) {
+                questionsOfFile
+                        .computeIfAbsent(entry.dataset() + "/" + entry.name(), any -> new ArrayList<>())
+                        .add(question.asText());
+                continue;
+            }
             SealedFile other = entries.put(entry.dataset() + "/" + entry.name(), entry);
             if (other != null) {
                 findings.deviation(entry.dataset() + "/" + entry.name() + " has two generations: " + other.path()
@@ -145,7 +160,8 @@ final class ChaosOracle {
         missing(sealed, events).forEach(findings::deviation);
         for (SealedFile entry : sealed) {
             for (String stage : PublishedEvents.STAGES) {
-                Collection<String> ids = events.ids(PublishedEvents.key(entry.fileId(), entry.generation(), stage));
+                Collection<String> ids =
+                        events.ids(PublishedEvents.key(entry.fileId(), entry.generationAt(stage), stage));
                 if (ids.size() > 1) {
                     findings.deviation(entry.dataset() + "/" + entry.name() + ": " + stage
                             + " was published under more than one id: " + String.join(", ", ids));
@@ -163,7 +179,7 @@ final class ChaosOracle {
         List<String> missing = new ArrayList<>();
         for (SealedFile entry : sealed) {
             for (String stage : PublishedEvents.STAGES) {
-                if (events.ids(PublishedEvents.key(entry.fileId(), entry.generation(), stage))
+                if (events.ids(PublishedEvents.key(entry.fileId(), entry.generationAt(stage), stage))
                         .isEmpty()) {
                     missing.add("%s/%s: landfall.file.%s was never published (%s-g%d)"
                             .formatted(entry.dataset(), entry.name(), stage, entry.fileId(), entry.generation()));

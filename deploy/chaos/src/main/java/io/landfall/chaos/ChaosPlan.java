@@ -70,7 +70,12 @@ record ChaosPlan(long seed, List<PlannedFile> files, List<Kill> kills, int savep
         Dialect[] dialects = Dialect.values();
         for (int i = 0; i < files; i++) {
             Dialect dialect = dialects[i < dialects.length ? i : random.nextInt(dialects.length)];
-            planned.add(new PlannedFile(i + 1, dialect, sizes.get(i), random.nextLong()));
+            // After one file of each dialect, every third file is messy, each kind in turn.
+            Mess mess = i < dialects.length || i % 3 != 1
+                    ? Mess.NONE
+                    : Mess.values()[1 + i / 3 % (Mess.values().length - 1)];
+            planned.add(new PlannedFile(
+                    i + 1, mess == Mess.NONE ? dialect : Dialect.COMMA, sizes.get(i), random.nextLong(), mess));
         }
         Collections.shuffle(planned, random);
         int savepointBefore = kills / 5;

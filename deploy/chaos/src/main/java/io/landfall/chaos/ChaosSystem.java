@@ -87,6 +87,7 @@ final class ChaosSystem {
         for (Dialect dialect : Dialect.values()) {
             contract(dialect.dataset(), dialect.contract());
         }
+        contract(Mess.DATASET, Mess.contract());
         Files.createDirectories(system.settings().path(Setting.OUTBOX));
         new Launcher(system, terminal).up(processes);
         if (keepsJob) {

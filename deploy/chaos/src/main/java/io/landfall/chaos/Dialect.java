@@ -121,7 +121,7 @@ enum Dialect {
         return SampleTable.withErrors(ONE_BAD_IN, text(), columns, errors.toArray(SampleError[]::new));
     }
 
-    private List<SampleColumn> columns(long firstId) {
+    List<SampleColumn> columns(long firstId) {
         List<SampleColumn> columns = new ArrayList<>(List.of(
                 column("id", "integer required", row -> row.whole(firstId + row.number())),
                 column("place", "string required /[A-ZА-Я]{3}-[0-9]{2}/", this::place),

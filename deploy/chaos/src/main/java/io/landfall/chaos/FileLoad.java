@@ -3,6 +3,7 @@ package io.landfall.chaos;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.ledger.Ledger;
+import io.landfall.contract.ledger.LedgerEntry;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,9 +16,11 @@ import java.util.List;
 final class FileLoad {
     private final Path inbox;
     private final WebHdfs hdfs;
+    private final Answers answers;
     private int dropped;
 
     FileLoad(ChaosSystem system) {
+        this.answers = new Answers(system);
         this.inbox = system.inbox();
         this.hdfs = system.system().webHdfs();
     }
@@ -25,7 +28,7 @@ final class FileLoad {
     /** Each at once, as one that was renamed when it was whole. */
     void drop(List<PlannedFile> files) throws IOException {
         for (PlannedFile file : files) {
-            Path folder = inbox.resolve(file.dialect().dataset());
+            Path folder = inbox.resolve(file.dataset());
             Path part = folder.resolve("." + file.name() + ".part");
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(part))) {
                 file.write(out);
@@ -40,12 +43,14 @@ final class FileLoad {
         return dropped;
     }
 
-    /** How many ledger entries there are. */
+    /** How many are closed. Those that wait for an answer are not, and get it now. */
     int sealed() throws IOException, InterruptedException {
         int entries = 0;
-        for (Dialect dialect : Dialect.values()) {
-            entries +=
-                    new Ledger(new WebHdfsFiles(hdfs)).newest(dialect.dataset()).size();
+        for (String dataset : PlannedFile.datasets()) {
+            for (LedgerEntry entry : new Ledger(new WebHdfsFiles(hdfs)).newest(dataset)) {
+                entry.question().ifPresent(question -> answers.give(entry.file(), question));
+                entries += entry.question().isEmpty() ? 1 : 0;
+            }
         }
         return entries;
     }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A file that the run will drop. The same plan always gives the same bytes and the same rows.
@@ -13,8 +14,23 @@ import java.util.function.Consumer;
  * @param dialect how it is written, and so its dataset
  * @param rows how many rows it has, the header not counted
  * @param seed decides on its content
+ * @param mess how it differs from its contract
  */
-record PlannedFile(int number, Dialect dialect, int rows, long seed) {
+record PlannedFile(int number, Dialect dialect, int rows, long seed, Mess mess) {
+
+    PlannedFile(int number, Dialect dialect, int rows, long seed) {
+        this(number, dialect, rows, seed, Mess.NONE);
+    }
+
+    /** The datasets of all files. */
+    static List<String> datasets() {
+        return Stream.concat(Stream.of(Dialect.values()).map(Dialect::dataset), Stream.of(Mess.DATASET))
+                .toList();
+    }
+
+    String dataset() {
+        return mess == Mess.NONE ? dialect.dataset() : Mess.DATASET;
+    }
     /** Its name in the inbox. */
     String name() {
         return "rows %04d.csv".formatted(number);
@@ -22,7 +38,7 @@ record PlannedFile(int number, Dialect dialect, int rows, long seed) {
 
     /** Its dataset and name, for people. */
     String path() {
-        return dialect.dataset() + "/" + name();
+        return dataset() + "/" + name();
     }
 
     /** The id of one of its rows. */
@@ -32,18 +48,17 @@ record PlannedFile(int number, Dialect dialect, int rows, long seed) {
 
     /** The names of its columns, in its order. */
     List<String> columns() {
-        return dialect.table(this).columns().stream()
-                .map(column -> column.name())
-                .toList();
+        return mess.table(this).columns().stream().map(column -> column.name()).toList();
     }
 
     void write(OutputStream out) throws IOException {
-        dialect.table(this).write(out, seed, rows, Long.MAX_VALUE);
+        mess.table(this).write(out, seed, rows, Long.MAX_VALUE);
+        out.write(mess.end(this));
     }
 
     /** Gives every row, in the file's order. */
     void read(Consumer<SampleRow> reader) {
-        dialect.table(this).read(seed, rows, reader);
+        mess.table(this).read(seed, rows, reader);
     }
 
     /** Whether a declared rule leaves a row out. */

@@ -70,7 +70,7 @@ final class PublishedEvents implements AutoCloseable {
 
     private void take(ConsumerRecord<byte[], byte[]> event) throws IOException {
         JsonNode data = Json.mapper().readTree(event.value());
-        if (data.path("state").asText().equals("WAITING")) {
+        if (data.path("state").asText().equals("WAITING") || data.has("question")) {
             return; // a file that is not taken yet
         }
         String stage = event.topic().substring(TOPIC.length());

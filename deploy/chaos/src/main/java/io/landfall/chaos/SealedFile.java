@@ -33,6 +33,11 @@ record SealedFile(String path, JsonNode json) {
         return json.path("file").path("generation").asInt();
     }
 
+    /** The generation in which the file passed a stage: one that an answer started does not arrive again. */
+    int generationAt(String stage) {
+        return stage.equals("arrived") && json.has("answers") ? 1 : generation();
+    }
+
     boolean isSealed() {
         return json.path("status").asText().equals("SEALED");
     }
