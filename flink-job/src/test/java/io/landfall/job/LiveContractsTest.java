@@ -195,6 +195,9 @@ class LiveContractsTest {
                 .containsExactly(
                         List.of("Oslo", "2026-01-02", "12", "true"), List.of("Riga", "2026-02-02", "", "false"));
 
+        CommandFiles.send(job.commands(), "accept-asks", "accept", Map.of("dataset", "visits", "ask", "true"));
+        assertThat(answer("accept-asks")).contains("is not accepted yet", "01/02/2026");
+        assertThat(first.yaml()).contains("landfall.open");
         CommandFiles.send(job.commands(), "propose-1", "propose", Map.of("dataset", "visits", "answers", "0"));
         assertThat(answer("propose-1")).isEqualTo("the contract accepts 2 of 2 rows");
         CommandFiles.send(job.commands(), "propose-2", "propose", Map.of("dataset", "visits", "rename", "free=entry"));
@@ -210,7 +213,8 @@ class LiveContractsTest {
                         new TableSample.Column("visitors", 1, 1, "12", "12"),
                         new TableSample.Column("entry", 0, 2, "", ""));
 
-        CommandFiles.send(job.commands(), "accept-3", "accept", Map.of("dataset", "visits"));
+        CommandFiles.send(
+                job.commands(), "accept-3", "accept", Map.of("dataset", "visits", "answers", "0", "ask", "true"));
         LedgerEntry entry = job.closed("visits", "guests.csv", 1);
         CommandFiles.send(
                 job.commands(),

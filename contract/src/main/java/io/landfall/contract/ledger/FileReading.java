@@ -60,15 +60,15 @@ public record FileReading(List<Message> lines, boolean answered) {
 
     private static Message name(LeftOut.Kind kind) {
         return switch (kind) {
-            case TITLE -> Message.of("left-out.title");
-            case BLANK -> Message.of("left-out.blank");
-            case SEPARATOR -> Message.of("left-out.separator");
-            case REPEATED_HEADER -> Message.of("left-out.repeated-header");
-            case UNITS -> Message.of("left-out.units");
-            case GROUP_HEADING -> Message.of("left-out.group-heading");
-            case SUBTOTAL -> Message.of("left-out.subtotal");
+            case TITLE -> Message.of("reading.title");
+            case BLANK -> Message.of("reading.blank");
+            case SEPARATOR -> Message.of("reading.separator");
+            case REPEATED_HEADER -> Message.of("reading.repeated-header");
+            case UNITS -> Message.of("reading.units");
+            case GROUP_HEADING -> Message.of("reading.heading");
+            case SUBTOTAL -> Message.of("reading.subtotal");
             case TOTAL -> Message.of("left-out.total");
-            case FOOTER -> Message.of("left-out.footer");
+            case FOOTER -> Message.of("reading.footer");
         };
     }
 }

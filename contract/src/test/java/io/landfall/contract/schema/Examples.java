@@ -8,6 +8,7 @@ import io.landfall.contract.event.EventData.MountState;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -19,6 +20,9 @@ import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.TableLayout;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -82,6 +86,31 @@ final class Examples {
             .content(Optional.of(RawCopy.single(Layout.raw(UNIT, DAY))), SHA256)
             .failed(new LedgerEntry.Failure("landing", "unclosed-quote", UNCLOSED))
             .supersedes(Optional.of(1))
+            .build();
+
+    static final LedgerEntry ASKING = entry(UNIT)
+            .failed(new LedgerEntry.Failure(
+                    "sealing",
+                    Question.REASON,
+                    "which?",
+                    Message.text("which?"),
+                    Optional.of(new Question(
+                            Question.Kind.TOTAL,
+                            "",
+                            "1f",
+                            Message.text("which?"),
+                            List.of(new Question.Choice(
+                                    "keep",
+                                    Message.text("keep it"),
+                                    List.of("Day"),
+                                    List.of(List.of("2026-02-01"))))))))
+            .answers(Map.of("date-order:day@1f", "DMY"))
+            .layout(Optional.of(Json.read("""
+     {"format": "CSV", "charset": "UTF-8", "answers": {"date-order:day@1f": "DMY"}, "tables": [{
+       "syntax": {"kind": "DELIMITED", "signs": ";"}, "fields": {"count": 2, "columns": [1, 0]},
+       "lines": {"header": 3, "leftOut": [{"kind": "TITLE", "count": 2, "first": [1, 2]}]},
+       "spellings": {"day": {"order": "DMY"}}, "total": {"line": 9, "verdict": "DISAGREES"}}]}
+     """.getBytes(StandardCharsets.UTF_8), TableLayout.class)))
             .build();
 
     static final LedgerEntry DUPLICATE = entry(UNIT)

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.event.EventData;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerInMemory;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -22,6 +25,7 @@ class LedgerSchemaTest {
     private static final List<LedgerEntry> ENTRIES = List.of(
             Examples.SEALED,
             Examples.FAILED,
+            Examples.ASKING,
             Examples.DUPLICATE,
             Examples.CORRECTION,
             Examples.WITHDRAWN,
@@ -110,6 +114,27 @@ class LedgerSchemaTest {
         assertThat(reader.entries(Examples.MANY)).contains(List.of(Examples.AMONG_OTHERS, Examples.FAILED));
         assertThat(Examples.AMONG_OTHERS.path()).isEqualTo("ledger/vehicle-recording/many/u0123456789abcdef.jsonl");
         assertThat(Examples.SEALED.path()).isEqualTo("ledger/vehicle-recording/33a7db3c08057582-g1.jsonl");
+    }
+
+    @Test
+    void theEventOfAQuestionHoldsItsSchemaAndErasingRemovesItsRows() {
+        LedgerEntry entry = Examples.ASKING;
+        ObjectNode event = Json.read(
+                Json.bytes(new EventData.FileFailed(
+                        entry.file(),
+                        "sealing",
+                        "question",
+                        "which?",
+                        Message.NONE,
+                        entry.question(),
+                        FileReading.of(entry))),
+                ObjectNode.class);
+
+        assertThat(Schemas.broken("event/landfall.file.failed.json", event)).isEmpty();
+        assertThat(Schemas.undeclared("event/landfall.file.failed.json", event)).isEmpty();
+        assertThat(Message.inEnglish(FileReading.of(entry).orElseThrow().lines()))
+                .endsWith("left out as a title: lines 1, 2");
+        assertThat(json(entry.erased()).toString()).doesNotContain("2026-02-01", "DMY");
     }
 
     @Test

@@ -43,7 +43,7 @@ public record Inspection(
     }
 
     /** The same with one more note. */
-    Inspection withNote(Message note) {
+    public Inspection withNote(Message note) {
         return new Inspection(
                 charset,
                 header,

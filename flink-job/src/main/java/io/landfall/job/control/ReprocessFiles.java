@@ -44,6 +44,7 @@ final class ReprocessFiles implements Verb {
 
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
+        contracts.latest(); // people often give this command right after apply
         ChosenFiles chosen = ChosenFiles.of(order, contracts);
         Optional<Plan> before = commands.read(order.id(), "plan", Plan.class);
         Plan plan = before.isPresent()

@@ -29,7 +29,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Corrects the rejected rows of one file: claims a new generation of it, which reads them in place of the old ones. */
 final class CorrectFile {
@@ -133,7 +135,7 @@ final class CorrectFile {
             }
         }
         Map<Long, Map<String, String>> changed = new TreeMap<>();
-        Charset charset = Charset.forName(rejects.file().textCharset());
+        Set<String> charsets = new TreeSet<>();
         int[] others = new int[2];
         rejects.each(reject -> {
             Row row = wanted.remove(reject.why().row());
@@ -143,15 +145,16 @@ final class CorrectFile {
             Map<String, String> texts = texts(rejects.contract(), reject, row);
             if (texts.isEmpty()) {
                 others[0]++;
-            } else if (!charset.newEncoder().canEncode(String.join("", texts.values()))) {
+            } else if (!Charset.forName(reject.charset()).newEncoder().canEncode(String.join("", texts.values()))) {
                 others[1]++;
+                charsets.add(reject.charset());
             } else {
                 changed.put(row.row(), texts);
             }
         });
         String name = entry.file().name();
         note(notes, others[0], name, Message.of("correction.unchanged"));
-        note(notes, others[1], name, Message.of("correction.charset").with("charset", charset));
+        note(notes, others[1], name, Message.of("correction.charset").with("charset", String.join(", ", charsets)));
         note(notes, wanted.size(), name, Message.of("correction.not-rejected"));
         note(notes, ofOtherContent, name, Message.of("correction.outdated"));
         return changed;

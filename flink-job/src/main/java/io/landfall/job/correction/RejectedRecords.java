@@ -1,6 +1,7 @@
 package io.landfall.job.correction;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.engine.hdfs.Hdfs;
@@ -38,12 +39,13 @@ record RejectedRecords(
     static RejectedRecords of(Hdfs hdfs, PinnedContracts contracts, LedgerEntry entry) throws IOException {
         DatasetContract contract = contracts.of(entry.file().dataset(), entry.contractSha256());
         Original original = hdfs.original(entry.raw().orElseThrow(), entry.bytes());
-        LandedFile file = LocalInspection.inspect(
+        LandedFile file = LocalInspection.again(
                 contract,
                 entry.file().name(),
                 original,
                 entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified()),
-                entry.parameters());
+                entry.parameters(),
+                entry.layout());
         return new RejectedRecords(
                 contract,
                 file,
@@ -57,8 +59,9 @@ record RejectedRecords(
      *
      * @param why its faults
      * @param texts its fields by the contract's columns
+     * @param charset in which a corrected text reaches validation
      */
-    record Reject(RejectedRow why, List<String> texts) {
+    record Reject(RejectedRow why, List<String> texts, String charset) {
         /** Copies the list. */
         Reject {
             texts = List.copyOf(texts);
@@ -75,20 +78,24 @@ record RejectedRecords(
                     other.columns().stream()
                             .map(column -> names.indexOf(column.name()))
                             .map(place -> place < 0 ? "" : texts.get(place))
-                            .toList());
+                            .toList(),
+                    charset);
         }
     }
 
     /** Passes the rejected rows to a consumer, in their order. */
     void each(Consumer<Reject> consumer) throws IOException {
         Validation validation = new Validation();
-        RowTexts texts = new RowTexts(contract.csv().in(file.textCharset()));
+
         LocalRows.read(file, contract, original, corrections, batch -> {
+            CsvDialect dialect = batch.context().dialect();
+            RowTexts texts = new RowTexts(dialect);
             NavigableMap<Long, RejectedRow> rejected =
                     new TreeMap<>(quarantined.subMap(batch.firstRow(), batch.firstRow() + batch.rows()));
             validation.validate(batch).rejected().forEach(row -> rejected.put(row.row(), row));
             for (RejectedRow row : rejected.values()) {
-                consumer.accept(new Reject(row, texts.of(batch, (int) (row.row() - batch.firstRow()))));
+                consumer.accept(
+                        new Reject(row, texts.of(batch, (int) (row.row() - batch.firstRow())), dialect.charset()));
             }
         });
     }

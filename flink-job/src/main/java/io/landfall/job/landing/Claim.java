@@ -60,6 +60,11 @@ public record Claim(
         return reprocess.map(Reprocess::answers).orElse(Map.of());
     }
 
+    /** Whether its file is read by the layout of an earlier generation. */
+    boolean keepsLayout() {
+        return reprocess.filter(Reprocess::keepsLayout).isPresent();
+    }
+
     /** All answers that one of its files is read with. */
     Map<String, String> answersFor(ClaimedFile file) {
         Map<String, String> all = new HashMap<>(file.lastingAnswers());

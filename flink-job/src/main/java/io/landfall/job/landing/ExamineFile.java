@@ -3,6 +3,7 @@ package io.landfall.job.landing;
 import io.landfall.contract.dataset.ArrivalRules.Checksum;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules;
+import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
@@ -12,6 +13,7 @@ import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.inspection.Inspection;
 import io.landfall.format.csv.RecordRange;
+import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.InboxReader.InaccessibleException;
 import java.io.IOException;
@@ -26,10 +28,12 @@ final class ExamineFile {
 
     private final Hdfs hdfs;
     private final LandCompanions companions;
+    private final EarlierReading earlier;
     private final long rangeBytes;
 
     ExamineFile(Hdfs hdfs, LandCompanions companions, long rangeBytes) {
         this.hdfs = hdfs;
+        this.earlier = new EarlierReading(hdfs);
         this.companions = companions;
         this.rangeBytes = rangeBytes;
     }
@@ -71,15 +75,20 @@ final class ExamineFile {
                         inside.content(),
                         copied.claimed().modified()));
             }
-            return new ExaminedFile(
+            ExaminedFile examined = new ExaminedFile(
                     copied,
                     Optional.of(inspection),
                     Optional.empty(),
                     companions.complete(came, contract, inspection.charset()));
+            return raw.isEmpty() || claim.keepsLayout()
+                    ? examined
+                    : earlier.carryCorrections(claim, contract, examined, raw.get());
         } catch (UnreadableFileException e) {
             failure = e.failure(STAGE);
         } catch (InaccessibleException e) {
             failure = new Failure(STAGE, e.reason(), e.coded());
+        } catch (InvalidContractException e) {
+            failure = LostFile.failure(STAGE, e); // the one that corrections were made under
         } catch (IOException e) {
             if (claim.reprocess().isEmpty()) {
                 throw e;
@@ -91,8 +100,9 @@ final class ExamineFile {
 
     private Inspection inspect(Claim claim, DatasetContract contract, RawCopy raw) throws IOException {
         ClaimedFile file = claim.files().get(0);
-        return new InspectContent(contract, rangeBytes, claim.answersFor(file))
-                .inspect(hdfs.original(raw, file.bytes()));
+        InspectContent content = new InspectContent(contract, rangeBytes, claim.answersFor(file));
+        Original original = hdfs.original(raw, file.bytes());
+        return claim.keepsLayout() ? earlier.again(claim, content, original) : content.inspect(original);
     }
 
     private static void checkRows(Inspection inspection, DatasetContract contract) throws UnreadableFileException {

@@ -16,14 +16,14 @@ public final class RecordRanges {
     private RecordRanges() {}
 
     /**
-     * Cuts by the contract, into ranges of the size that the entry's ranges have.
+     * Cuts by the pinned layout, into ranges of the size that the entry's ranges have.
      *
      * @throws UnreadableFileException if the raw copy is not what the contract says
      */
     public static List<RecordRange> again(Hdfs hdfs, RawCopy copy, LedgerEntry entry, DatasetContract contract)
             throws IOException {
         return new InspectContent(contract, rangeBytes(entry.ranges()))
-                .inspect(hdfs.original(copy, entry.bytes()))
+                .again(hdfs.original(copy, entry.bytes()), entry.layout())
                 .ranges();
     }
 

@@ -9,7 +9,11 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +69,33 @@ class ExpireFilesTest {
                 .as("not processed yet")
                 .isTrue();
         assertThat(counting()).containsExactly("young.csv");
+    }
+
+    @Test
+    void keepsTheCopyOfAFileThatWaitsAndCountsItsTimeFromTheAnswer() throws IOException {
+        UnitRef unit = sealed("asks.csv", 40);
+        Optional<RawCopy> raw = Optional.of(RawCopy.single(Layout.raw(unit, DAY)));
+        Question question = new Question(Question.Kind.TOTAL, "", "1f", Message.text("which total?"), List.of());
+        hdfs.write(
+                Layout.ledger(unit),
+                Ledger.lines(List.of(LedgerEntry.of(unit, unit.file())
+                        .content(raw, "")
+                        .failed(new UnreadableFileException(question).failure("landing"))
+                        .build())));
+        new ExpireFiles(hdfs).expire(contract(), NOW, new Sweep(false));
+
+        FileRef next = new FileRef("readings", unit.file().fileId(), 2, "asks.csv");
+        hdfs.write(
+                Layout.ledger(UnitRef.of(next)),
+                Ledger.lines(List.of(LedgerEntry.of(UnitRef.of(next), next)
+                        .content(raw, "")
+                        .time(LedgerEntry.SEALED, NOW)
+                        .build())));
+        new ExpireFiles(hdfs).expire(contract(), NOW.plus(Duration.ofDays(2)), new Sweep(false));
+        assertThat(exists(raw.get().path())).isTrue();
+
+        new ExpireFiles(hdfs).expire(contract(), NOW.plus(Duration.ofDays(4)), new Sweep(false));
+        assertThat(exists(raw.get().path())).isFalse();
     }
 
     private static DatasetContract contract() {

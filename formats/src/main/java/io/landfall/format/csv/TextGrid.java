@@ -1,7 +1,6 @@
 package io.landfall.format.csv;
 
 import io.landfall.contract.dataset.CsvDialect;
-import io.landfall.engine.storage.ComputedParts.Taker;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
 import io.landfall.format.text.TextCharset;

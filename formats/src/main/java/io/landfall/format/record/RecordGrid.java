@@ -1,7 +1,6 @@
 package io.landfall.format.record;
 
 import io.landfall.contract.message.Message;
-import io.landfall.engine.storage.ComputedParts.Taker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -28,6 +28,8 @@ class ControlCommandsTest {
             value = {
                 "reprocess climate-daily | which files? give --file, --from and --to, or --older-contracts",
                 "reprocess climate-daily --file a --from 2024-01-01 | --file leaves nothing to choose",
+                "answer climate-daily --undo | --undo needs --file or --question",
+                "answer --from-now-on | --from-now-on needs a dataset and an answer",
                 "verify climate-daily | which files? give --file, or --from and --to",
                 "verify climate-daily --from 2024-02-30 | --from=2024-02-30: not a day; write it as 2026-01-31",
                 "verify climate-daily --from 2024-02-02 --to 2024-02-01 | the last day 2024-02-01 lies before",
