@@ -38,6 +38,8 @@ public record Question(Kind kind, String subject, String scope, Message text, Li
         PERCENT,
         DATE_ORDER,
         TOTAL,
+        SECOND_TABLE,
+        LIST,
         UNSEEN_ROWS;
 
         /** Whether an answer can hold for later files. */

@@ -35,6 +35,8 @@ public record Syntax(
         DELIMITED,
         /** A record a line; quotes count only around a whole field, with or without spaces. */
         LOOSE_QUOTES,
+        /** Likewise, and a spreadsheet has put each whole line in quotes. */
+        QUOTED_LINES,
         /** Fields at fixed places. */
         ALIGNED,
         /** Any number of spaces between fields. */
@@ -43,6 +45,8 @@ public record Syntax(
         RECORDS,
         /** A JSON object with a key for each row. */
         KEYED,
+        /** A JSON object for each column, with the numbers of the rows as keys. */
+        KEYED_COLUMNS,
         /** A JSON array for each row. */
         ARRAYS,
         /** Likewise, and the first array has the names. */
@@ -92,18 +96,18 @@ public record Syntax(
 
     /** Whether the text is rewritten as CSV in UTF-8 before it is parsed. */
     public boolean needsRewriting() {
-        return kind == Kind.LOOSE_QUOTES || kind == Kind.ALIGNED || kind == Kind.SPACES;
+        return kind == Kind.LOOSE_QUOTES || kind == Kind.QUOTED_LINES || kind == Kind.ALIGNED || kind == Kind.SPACES;
     }
 
     /** For people; empty if there is nothing to say. */
     public Message inWords() {
         return switch (kind) {
             case DELIMITED -> delimiterInWords();
-            case LOOSE_QUOTES -> Message.of("layout.loose-quotes").with("delimiter", delimiterInWords());
+            case LOOSE_QUOTES, QUOTED_LINES -> Message.of("layout.loose-quotes").with("delimiter", delimiterInWords());
             case ALIGNED, SPACES -> Message.of("layout.spaces");
             case RECORDS ->
                 place.isEmpty() ? Message.NONE : Message.of("layout.place").with("place", place);
-            case KEYED -> Message.of("layout.keyed");
+            case KEYED, KEYED_COLUMNS -> Message.of("layout.keyed");
             case ARRAYS, HEADED_ARRAYS -> Message.of("layout.arrays");
         };
     }

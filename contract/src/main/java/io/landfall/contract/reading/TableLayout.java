@@ -49,8 +49,12 @@ public record TableLayout(
             words.add(
                     first.lines().header() == 0
                             ? Message.of("layout.no-header")
-                            : Message.of("layout.header")
-                                    .with("line", first.lines().header()));
+                            : first.lines().headerRows() > 1
+                                    ? Message.of("layout.stacked-header")
+                                            .with("rows", first.lines().headerRows())
+                                            .with("line", first.lines().header())
+                                    : Message.of("layout.header")
+                                            .with("line", first.lines().header()));
         } else {
             words.add(Message.text(format.title()));
             first.syntax().inWords().ifAny().ifPresent(words::add);

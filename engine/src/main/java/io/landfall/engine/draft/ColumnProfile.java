@@ -30,6 +30,7 @@ final class ColumnProfile {
     private static final int MAX_MISSING_WORDS = 20;
     private static final int MAX_SHAPES = 1_000;
     private static final int EVERY = 256;
+    private static final Pattern ADDRESS = Pattern.compile("\\d{1,3}(\\.[12]\\d\\d){3}");
     private static final Pattern BARE_EXPONENT = Pattern.compile("\\d+[eE]\\d+");
 
     /** Statistics mark numbers as provisional, estimated and the like. */
@@ -51,6 +52,7 @@ final class ColumnProfile {
         PLUS,
         BARE_EXPONENT,
         WRAPPED,
+        ADDRESS,
         DOTTED,
         UNEVEN,
         TRAILING_ZERO
@@ -125,6 +127,9 @@ final class ColumnProfile {
 
     private void addNumber(WrittenNumber number, String text) {
         count(Sign.NUMBER, true);
+        count(
+                Sign.ADDRESS,
+                number.withPoint().isEmpty() && ADDRESS.matcher(text).matches());
         numbers.add(number, text);
         BigDecimal value = number.value(".").orElseThrow();
         withPoint.add(value);

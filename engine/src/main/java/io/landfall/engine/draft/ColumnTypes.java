@@ -60,7 +60,11 @@ final class ColumnTypes {
         boolean areDigits = column.count(Sign.DIGITS) + column.count(Sign.PLUS) + exponents == numbers;
         boolean isNumbering = Vocabulary.occursIn(Meaning.ITEM, column.header) && !isMoney(column);
         if (!areDigits) {
-            return column.count(Sign.WRAPPED) > 0
+            return (!isMoney(column)
+                            && (column.count(Sign.ADDRESS) == numbers
+                                    || (Vocabulary.starts(Meaning.DOTTED_CODE, column.header)
+                                            && column.symbols.isEmpty())))
+                    || column.count(Sign.WRAPPED) > 0
                     || (isNumbering && column.count(Sign.TRAILING_ZERO) > 0 && column.count(Sign.UNEVEN) > 0);
         }
         boolean isFixed = column.lengths.nextSetBit(0) >= (column.lengths.cardinality() == 1 ? 3 : MIN_CODE_LENGTH);

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The columns of all files of a draft. Those with the same normalised header are one. */
 final class DraftColumns {
@@ -164,7 +165,14 @@ final class DraftColumns {
                     questions.name(names.column(called, position)),
                     header,
                     isUnclear ? position : 0,
-                    column.unit.isEmpty() ? Heading.of(header).unit().strip() : column.unit,
+                    Stream.concat(
+                                    Stream.of(
+                                            column.unit,
+                                            Heading.of(header).unit().strip()),
+                                    column.numbers.currencies().stream().filter(any -> !type.equals("string")))
+                            .filter(unit -> !unit.isEmpty())
+                            .findFirst()
+                            .orElse(""),
                     decision.type(),
                     isKey || (isTime && isFilled),
                     decision.remark(),

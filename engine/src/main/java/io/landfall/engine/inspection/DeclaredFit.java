@@ -149,7 +149,7 @@ final class DeclaredFit {
     private static Optional<Table> records(DatasetContract contract, DeclaredContent content, Inspection declared) {
         boolean mayHideNames = contract.reading().mode() == Mode.ASK
                 && declared.ranges().get(0).rows() > 0
-                && declared.header().stream().anyMatch(name -> name.contains("."));
+                && (contract.place().isPresent() || declared.header().stream().anyMatch(name -> name.contains(".")));
         return content.hasOtherNames() || mayHideNames
                 ? Optional.empty()
                 : Optional.of(table(

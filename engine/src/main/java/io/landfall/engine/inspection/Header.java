@@ -13,7 +13,10 @@ import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Reads the header record and holds it against the contract. */
 public final class Header {
@@ -103,8 +106,12 @@ public final class Header {
         List<String> sources = contract.columns().stream()
                 .map(column -> column.position() > 0 || column.fromName().isPresent() ? "" : column.source())
                 .toList();
+        Map<String, Integer> indexes = new HashMap<>();
+        for (int c = 0; c < sources.size(); c++) {
+            indexes.putIfAbsent(sources.get(c), c);
+        }
         int[] columns = header.stream()
-                .mapToInt(name -> name.isEmpty() ? -1 : sources.indexOf(name))
+                .mapToInt(name -> name.isEmpty() ? -1 : indexes.getOrDefault(name, -1))
                 .toArray();
         for (int c = 0; c < sources.size(); c++) {
             int position = contract.columns().get(c).position();
@@ -124,10 +131,11 @@ public final class Header {
     static List<Message> check(List<String> header, DatasetContract contract) throws UnreadableFileException {
         int[] columnOfField = columnOfField(header, contract);
         refuseAmbiguous(header, contract);
+        BitSet found = new BitSet();
+        Arrays.stream(columnOfField).filter(column -> column >= 0).forEach(found::set);
         List<Column> missing = new ArrayList<>();
         for (int c = 0; c < contract.columns().size(); c++) {
-            int column = c;
-            if (Arrays.stream(columnOfField).noneMatch(each -> each == column)) {
+            if (!found.get(c)) {
                 missing.add(contract.columns().get(c));
             }
         }
@@ -141,10 +149,12 @@ public final class Header {
     }
 
     private static void refuseAmbiguous(List<String> header, DatasetContract contract) throws UnreadableFileException {
+        Map<String, Long> counts = new HashMap<>();
+        header.forEach(name -> counts.merge(name, 1L, Long::sum));
         for (Column column : contract.columns()) {
             long times = column.position() > 0 || column.fromName().isPresent()
                     ? 1
-                    : header.stream().filter(column.source()::equals).count();
+                    : counts.getOrDefault(column.source(), 0L);
             if (times > 1) {
                 throw new UnreadableFileException(
                         "duplicate-column",

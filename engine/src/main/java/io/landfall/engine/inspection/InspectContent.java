@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.layout.Decisions;
 import io.landfall.format.container.Container;
@@ -15,6 +16,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads a landed file of any format, and says what it is made of. It tries the cheapest way first: head and tail of a large
@@ -118,8 +120,11 @@ public final class InspectContent {
         if (contract.format() == FileFormat.XLSX) {
             return declared;
         }
+        // Only these answers can change values that the declaration reads.
+        boolean isOverruled = Stream.of(Question.Kind.DECIMAL, Question.Kind.DATE_ORDER)
+                .anyMatch(kind -> answers.keySet().stream().anyMatch(id -> id.startsWith(kind.topic(""))));
         Optional<Inspection> fitting =
-                answers.isEmpty() ? DeclaredFit.check(contract, original, content, declared) : Optional.empty();
+                !isOverruled ? DeclaredFit.check(contract, original, content, declared) : Optional.empty();
         if (fitting.isPresent()) {
             return fitting.get();
         }

@@ -3,10 +3,10 @@ package io.landfall.engine.inspection;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.engine.layout.ColumnNames;
 import io.landfall.engine.layout.Decisions;
+import io.landfall.engine.layout.OtherLists;
 import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
 import io.landfall.format.json.JsonFields;
@@ -91,15 +91,12 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names)
                                         .isEmpty()));
         Syntax syntax =
                 keepsDeclared ? declared : best.map(JsonShape.Candidate::syntax).orElse(declared);
-        List<String> alike = candidates.stream()
-                .filter(each -> !each.syntax().equals(syntax)
-                        && each.names().equals(best.orElseThrow().names()))
-                .map(each -> each.syntax().place())
-                .toList();
-        if (!alike.isEmpty() && !keepsDeclared) {
-            decisions.note(Message.of("reading.other-lists").with("places", Decisions.listed(alike)));
-        }
-        return Optional.of(at(container, entry, FileFormat.JSON_ARRAY, syntax, contract));
+        return Optional.of(at(
+                container,
+                entry,
+                FileFormat.JSON_ARRAY,
+                keepsDeclared || best.isEmpty() ? syntax : OtherLists.settle(best.get(), candidates, decisions),
+                contract));
     }
 
     private static RecordSource at(

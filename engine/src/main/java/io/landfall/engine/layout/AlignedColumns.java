@@ -4,6 +4,7 @@ import io.landfall.contract.reading.Syntax;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Finds columns that are aligned with spaces: between them nearly every line is blank. */
 final class AlignedColumns {
@@ -12,6 +13,15 @@ final class AlignedColumns {
     private AlignedColumns() {}
 
     static Optional<Syntax> find(List<String> lines) {
+        Optional<String> ruler = lines.stream()
+                .filter(line -> line.length() < MAX_LINE_LENGTH && line.matches("-[- ]*") && line.contains(" --"))
+                .findFirst();
+        if (ruler.isPresent()) {
+            return aligned(IntStream.range(1, ruler.get().length())
+                    .filter(at -> ruler.get().startsWith(" -", at - 1))
+                    .boxed()
+                    .toList());
+        }
         List<String> table = lines.stream()
                 .filter(line ->
                         line.length() < MAX_LINE_LENGTH && line.strip().contains("  ") && line.indexOf('\t') < 0)
@@ -35,6 +45,10 @@ final class AlignedColumns {
                 cuts.add(used[at] == table.size() ? at : (gap + at + 1) / 2);
             }
         }
+        return aligned(cuts);
+    }
+
+    private static Optional<Syntax> aligned(List<Integer> cuts) {
         return cuts.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Syntax(Syntax.Kind.ALIGNED, "", cuts, "", List.of()));

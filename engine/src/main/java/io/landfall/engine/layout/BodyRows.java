@@ -2,8 +2,9 @@ package io.landfall.engine.layout;
 
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.LeftOut.Kind;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Total;
-import io.landfall.engine.value.TotalLabel;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
@@ -29,6 +30,9 @@ final class BodyRows {
     private final List<Loose> pending = new ArrayList<>();
     private final Set<List<String>> repeatable = new HashSet<>();
     private final Set<String> firstWords = new HashSet<>();
+    private final Set<Long> groupSums;
+    private final Decisions decisions;
+    private Optional<Boolean> hasEnded = Optional.empty();
     private long rows;
     private long gaps;
     private boolean hasHeadings;
@@ -43,7 +47,10 @@ final class BodyRows {
     /** What is left out of a body. */
     record Sorted(LineAccount account, Optional<Total> total) {}
 
-    private BodyRows(Frame frame, RowShape shape, Totals totals, boolean hasTotals) {
+    private BodyRows(
+            Frame frame, RowShape shape, Totals totals, boolean hasTotals, Set<Long> groupSums, Decisions decisions) {
+        this.groupSums = groupSums;
+        this.decisions = decisions;
         this.frame = frame;
         this.shape = shape;
         this.totals = totals;
@@ -65,7 +72,13 @@ final class BodyRows {
             hasTotals[0] = Totals.isCandidate(row, shape);
             return !hasTotals[0];
         });
-        BodyRows rows = new BodyRows(frame, shape, new Totals(shape, frame.names(), decisions, sampled), hasTotals[0]);
+        BodyRows rows = new BodyRows(
+                frame,
+                shape,
+                new Totals(shape, frame.names(), decisions, sampled),
+                hasTotals[0],
+                GroupSums.find(body, frame, shape),
+                decisions);
         body.read(row -> {
             rows.take(row);
             rows.previous = Optional.of(row);
@@ -85,6 +98,11 @@ final class BodyRows {
         } else if (isBlank || (Remarks.isSeparator(row) && (shape.width() > 1 || rows == 0))) {
             account.skip(row, isBlank ? Kind.BLANK : Kind.SEPARATOR);
             afterRule = true;
+        } else if (hasEnded.orElse(false) || Remarks.isBalance(row, shape)) {
+            account.skip(row, Kind.FOOTER);
+        } else if (groupSums.contains(row.line())) {
+            account.skip(row, Kind.SUBTOTAL);
+            totals.mark();
         } else if (isRepeatedHeader(row)) {
             settleAsFooter();
             account.skip(row, Kind.REPEATED_HEADER);
@@ -93,7 +111,10 @@ final class BodyRows {
             loose(row);
         } else if (hasTotals && totals.take(row)) {
             total(row);
-        } else if ((Remarks.isLoose(row, shape) || continuesRemarks(row)) && pending.size() < MAX_PENDING) {
+        } else if ((Remarks.isLoose(row, shape)
+                        || continuesRemarks(row)
+                        || ((!pending.isEmpty() || isApart(row)) && isNames(row)))
+                && pending.size() < MAX_PENDING) {
             loose(row);
         } else {
             data(row);
@@ -123,7 +144,7 @@ final class BodyRows {
                 && shape.identifying().size() > 1
                 && row.filled() == 2
                 && shape.used() > 3
-                && row.texts().stream().allMatch(text -> TotalLabel.of(text) == TotalLabel.NONE);
+                && (Totals.labelField(row) < 0 || pending.stream().anyMatch(loose -> shape.hasValue(loose.row())));
     }
 
     /** A footnote with a comma and a year in it has a number in a field of numbers. */
@@ -135,10 +156,23 @@ final class BodyRows {
                 && CellKind.of(row.text(0)) == CellKind.TEXT;
     }
 
-    private void loose(Row row) {
+    private boolean isNames(Row row) {
+        return rows > 0
+                && row.filled() > 1
+                && !shape.hasValue(row)
+                && shape.fit(row).isWords();
+    }
+
+    private boolean isApart(Row row) {
         boolean isGap =
-                previous.filter(before -> Frame.lineAfter(before) < row.line()).isPresent() && 2 * gaps <= rows;
-        pending.add(new Loose(row, afterRule || afterTotal || isGap));
+                previous.filter(before -> before.line() + 1 < row.line() && Frame.lineAfter(before) < row.line())
+                                .isPresent()
+                        && 2 * gaps <= rows;
+        return afterRule || afterTotal || isGap;
+    }
+
+    private void loose(Row row) {
+        pending.add(new Loose(row, isApart(row)));
         afterRule = false;
     }
 
@@ -161,7 +195,32 @@ final class BodyRows {
         }
     }
 
+    /** Other names above further values may begin another table. One answer holds for the file. */
+    private boolean beginsSecondTable() throws UnreadableFileException {
+        Row names = pending.get(pending.size() - 1).row();
+        if (hasEnded.isEmpty() && pending.get(0).isApart() && isNames(names)) {
+            Question question = new Question(
+                    Question.Kind.SECOND_TABLE,
+                    "",
+                    Decisions.scope(keys(names)),
+                    Message.of("question.second-table")
+                            .with("line", names.line())
+                            .with("names", Decisions.listed(names.texts())),
+                    List.of(
+                            new Choice(Totals.LEAVE_OUT, Message.of("question.second-table.leave-out")),
+                            new Choice(Totals.KEEP, Message.of("question.second-table.keep")),
+                            Decisions.refusal()));
+            hasEnded = Optional.of(decisions.decide(question, Totals.KEEP).equals(Totals.LEAVE_OUT));
+        }
+        return hasEnded.orElse(false);
+    }
+
     private void data(Row row) throws UnreadableFileException {
+        if (!pending.isEmpty() && beginsSecondTable()) {
+            settleAsFooter();
+            account.skip(row, Kind.FOOTER);
+            return;
+        }
         settleBeforeData();
         demoteTotal();
         gaps += previous.isPresent() && previous.get().line() + 1 < row.line() ? 1 : 0;
@@ -218,7 +277,7 @@ final class BodyRows {
     }
 
     private void settleAsFooter() throws UnreadableFileException {
-        boolean begun = afterTotal;
+        boolean begun = afterTotal || hasEnded.orElse(false);
         for (Loose loose : pending) {
             begun |= Remarks.beginsFooter(loose.row(), shape, loose.isApart());
             if (begun) {

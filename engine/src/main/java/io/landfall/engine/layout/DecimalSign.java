@@ -6,6 +6,7 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.source.UnreadableFileException;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -75,13 +76,16 @@ public final class DecimalSign {
 
     private Question question(String header, String example) {
         WrittenNumber number = WrittenNumber.of(example).orElseThrow();
-        List<Choice> choices = (prefersPoint || !example.contains(",") ? Stream.of(".", ",") : Stream.of(",", "."))
+        List<Choice> choices = (prefersPoint || !(example.contains(",") || decisions.neverWaits())
+                        ? Stream.of(".", ",")
+                        : Stream.of(",", "."))
                 .map(sign -> {
                     BigDecimal value = number.value(sign).orElseThrow();
                     return new Choice(
                             sign,
                             value.scale() > 0
-                                    ? Message.of("question.decimal.fraction").with("whole", value.toBigInteger())
+                                    ? Message.of("question.decimal.fraction")
+                                            .with("about", value.setScale(0, RoundingMode.HALF_UP))
                                     : Message.of("question.decimal.thousands").with("value", value.toPlainString()));
                 })
                 .toList();

@@ -74,7 +74,10 @@ public final class DeclaredHead {
         if (!sameCharset) {
             decisions.note(Message.of("reading.differs").with("found", charset).with("declared", csv.charset()));
         }
-        if (!syntax.equals(declared.syntax()) && contract.format() == FileFormat.CSV) {
+        // A contract declares tabs for any white space.
+        if (!syntax.equals(declared.syntax())
+                && !(syntax.signs().isEmpty() && csv.delimiter() == '\t')
+                && contract.format() == FileFormat.CSV) {
             decisions.note(
                     syntax.delimiter() == csv.delimiter()
                             ? Message.of("reading.quotes")
@@ -117,6 +120,7 @@ public final class DeclaredHead {
             if (2 * most > names.inFile().size() || hasPositions) {
                 return best.get();
             }
+            best = most > 0 ? best : Optional.empty();
         }
         Deque<Syntax> candidates = new ArrayDeque<>(List.of(declared.syntax()));
         for (boolean isFirst = true; !candidates.isEmpty(); isFirst = false) {

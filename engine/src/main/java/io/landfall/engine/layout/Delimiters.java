@@ -1,6 +1,7 @@
 package io.landfall.engine.layout;
 
 import io.landfall.contract.reading.Syntax;
+import io.landfall.format.csv.LineSplitter;
 import io.landfall.format.csv.TextSource;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
@@ -89,7 +90,11 @@ final class Delimiters {
     private static Syntax delimited(char sign, List<String> lines) {
         boolean single =
                 !lines.isEmpty() && lines.get(0).startsWith("'") && lines.get(0).contains("'" + sign + "'");
-        return Syntax.ofText(Syntax.Kind.DELIMITED, sign + (single ? "'" : "\""));
+        boolean isWrapped = !lines.isEmpty()
+                && lines.get(0).indexOf(sign) >= 0
+                && 2 * lines.stream().filter(LineSplitter::isQuoted).count() > lines.size();
+        return Syntax.ofText(
+                isWrapped ? Syntax.Kind.QUOTED_LINES : Syntax.Kind.DELIMITED, sign + (single ? "'" : "\""));
     }
 
     /** Spaces separate words too, so they count only between numbers. */
@@ -105,7 +110,8 @@ final class Delimiters {
                         <= rows.size() / 10;
     }
 
-    /** The share of the text in rows of the usual size, times the share of cells that no other delimiter would split. */
+    /** The share of the text in rows of the usual size, times the share of cells that no other delimiter would split;
+     * more if all rows have the size of a plain first one. */
     private static double score(List<Row> rows, char sign) {
         int width = Frame.usualSize(rows);
         if (width < 2 || isOneColumn(rows, width, sign)) {
@@ -121,7 +127,12 @@ final class Delimiters {
                 .orElse(0);
         long split = rows.stream().filter(row -> row.size() > 1).count();
         double share = (regular.size() + split) / (2.0 * rows.size());
-        return (width > 2 && regular.size() > 2 ? Math.sqrt(share) : share) * plain;
+        return (width > 2 && regular.size() > 2 ? Math.sqrt(share) : share) * plain
+                + (regular.size() == rows.size()
+                                && sign != ' '
+                                && rows.get(0).texts().stream().allMatch(name -> plainness(name, sign) > 0.9)
+                        ? 0.3
+                        : 0);
     }
 
     /** One name directly above values with a decimal comma, or above texts such as "Smith, John". */

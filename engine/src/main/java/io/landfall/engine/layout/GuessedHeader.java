@@ -3,6 +3,7 @@ package io.landfall.engine.layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
+import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.List;
@@ -140,7 +141,7 @@ final class GuessedHeader {
     /** The header that ends in this row, or above it if this row has units. */
     private Frame stacked(int last) {
         int bottom = last;
-        while (isBelowAlike(bottom) && isNames(bottom - 1) && isNoNames(rows.get(bottom), rows.get(bottom - 1))) {
+        while (isBelowAlike(bottom) && isNames(bottom - 1) && isNoNames(bottom)) {
             bottom--;
         }
         int top = bottom;
@@ -150,20 +151,39 @@ final class GuessedHeader {
             top--;
         }
         Frame frame = Frame.of(rows, top, bottom + 1);
+        // pandas writes the name of the first column below a stacked header.
+        if (top < bottom
+                && frame.names().get(0).isEmpty()
+                && bottom + 1 < rows.size()
+                && isBelowAlike(bottom + 1)
+                && rows.get(bottom + 1).extent() == 1) {
+            frame = Frame.of(rows, top, bottom + 2);
+        }
         return frame.withUnits(UnitRows.count(frame.below(), shape));
     }
 
     /** Whether the lower of two rows of words has units, or is a row with a wrong value. */
-    private boolean isNoNames(Row lower, Row upper) {
+    private boolean isNoNames(int at) {
+        Row lower = rows.get(at);
+        Row upper = rows.get(at - 1);
         if (isLabelled(upper) || (upper.text(0).startsWith("#") && !UnitRows.matches(lower, shape))) {
             return false;
         }
         boolean isComplete = upper.filled() >= shape.used();
-        return UnitRows.matches(lower, shape)
-                ? isComplete || upper.filled() >= lower.filled()
-                : isComplete
-                        && shape.width() > 2
-                        && (shape.fit(lower).bad() < 2 || shape.fit(lower).good() > 0);
+        if (UnitRows.matches(lower, shape)) {
+            return (isComplete || upper.filled() >= lower.filled())
+                    && (isDistinct(upper)
+                            || UnitRows.isNumbering(lower)
+                            || lower.texts().stream().anyMatch(Vocabulary::isUnit));
+        }
+        RowShape.Fit fit = shape.fit(lower);
+        boolean namesATime = shape.kinds().contains(CellKind.TIME) && fit.bad() > 1;
+        boolean isSecondHeader = fit.good() == 0 && (namesATime || (fit.bad() > 2 && isDistinct(lower)));
+        return isComplete && isDistinct(upper) && !isSecondHeader && (shape.width() > 2 || !isBelowAlike(at - 1));
+    }
+
+    private static boolean isDistinct(Row row) {
+        return Set.copyOf(row.texts()).size() == row.filled();
     }
 
     private boolean isBelowAlike(int at) {

@@ -47,6 +47,12 @@ final class Remarks {
                 : filled == 1 || (row.size() < shape.width() && isMarked(row));
     }
 
+    /** Whether a row is the balance that a statement opens or closes with. */
+    static boolean isBalance(Row row, RowShape shape) {
+        return Totals.lacksIdentity(row, shape)
+                && Vocabulary.starts(Meaning.BALANCE, row.texts().get(0));
+    }
+
     /** Whether a row begins as footnotes do. */
     static boolean isMarked(Row row) {
         String text = row.texts().get(0);

@@ -1,11 +1,14 @@
 package io.landfall.engine.layout;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.record.Row;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
@@ -40,6 +43,9 @@ record RowShape(List<CellKind> kinds, List<Integer> identifying) {
         List<Integer> identifying = new ArrayList<>();
         List<Row> examples = spread(
                 rows.stream().filter(row -> row.filled() >= Math.min(2, width)).toList());
+        List<Row> unlabelled =
+                examples.stream().filter(row -> Totals.labelField(row) < 0).toList();
+        examples = 2 * unlabelled.size() < examples.size() ? examples : unlabelled;
         for (int field = 0; field < width; field++) {
             int numbers = 0;
             int times = 0;
@@ -128,5 +134,17 @@ record RowShape(List<CellKind> kinds, List<Integer> identifying) {
             }
         }
         return fit(row).good() > 0;
+    }
+
+    /** The numbers of a row as written, by their fields. */
+    SortedMap<Integer, String> numbers(Row row) {
+        SortedMap<Integer, String> numbers = new TreeMap<>();
+        for (int field = 0; field < width(); field++) {
+            if (kinds.get(field) == CellKind.NUMBER
+                    && WrittenNumber.of(row.text(field)).isPresent()) {
+                numbers.put(field, row.text(field));
+            }
+        }
+        return numbers;
     }
 }

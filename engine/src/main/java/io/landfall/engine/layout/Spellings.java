@@ -15,6 +15,7 @@ import io.landfall.contract.reading.Spelling.Trait;
 import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.TimeTypes;
 import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.WrittenTime;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.ArrayList;
@@ -127,14 +128,34 @@ final class Spellings {
                         || contract.reading().percents().get(column.name()) != Percent.FRACTION)) {
             return Optional.empty();
         }
-        String unit = Vocabulary.currency(column.unit().orElse(""));
+
         return Optional.of(new Spelling(
                 sign,
                 Optional.empty(),
                 "",
-                unit.isEmpty() ? numbers.currencies().stream().findFirst().orElse("") : unit,
+                currency(column, numbers.currencies()),
                 List.copyOf(evidence.missing),
                 numbers.percent().isEmpty() ? List.of() : List.of(percent(column, numbers.percent()))));
+    }
+
+    /** Amounts in different currencies must not be added up. */
+    private String currency(Column column, List<String> found) throws UnreadableFileException {
+        String unit = Vocabulary.currency(column.unit().orElse(""));
+        String currency = unit.isEmpty() && !found.isEmpty() ? found.get(0) : unit;
+        List<String> others =
+                found.stream().filter(each -> !each.equals(currency)).toList();
+        if (!others.isEmpty()) {
+            decisions.decide(new Question(
+                    Question.Kind.UNIT,
+                    column.name(),
+                    Decisions.scope(found),
+                    Message.of("question.currency")
+                            .with("column", Decisions.shown(column.source()))
+                            .with("currency", currency)
+                            .with("others", others),
+                    List.of(new Choice("reject", Message.of("question.currency.reject")), Decisions.refusal())));
+        }
+        return currency;
     }
 
     private Trait percent(Column column, String example) throws UnreadableFileException {
@@ -179,6 +200,9 @@ final class Spellings {
                 .findFirst()
                 .map(TimeEvidence.Example::time)
                 .filter(time -> TimeTypes.isPlain(time, column.type()))
+                .filter(time -> time.date().stream()
+                        .allMatch(date -> date.day(order.orElse(DateOrder.DMY), WrittenTime.ANY_FIRST_YEAR)
+                                .isPresent()))
                 .map(time -> time.pattern(order.orElse(DateOrder.DMY)))
                 .orElse(TimeTypes.iso(column.type()));
         return Optional.of(new Spelling(

@@ -32,19 +32,21 @@ final class StrayQuotes {
             return text;
         }
         StrayQuotes strict = count(text, frame);
-        if (strict.isCut
-                || (onlyHabits && strict.strays < Math.max(2, strict.records / 10))
-                || (strict.strays == 0 && strict.wrapped == 0)) {
+        boolean hasStrays = strict.strays >= (onlyHabits ? Math.max(2, strict.records / 10) : 1);
+        if (strict.isCut || (!hasStrays && strict.wrapped == 0)) {
             return text;
         }
         TextSource escaped = text.with(Syntax.ofText(Syntax.Kind.DELIMITED, syntax.signs() + '\\'));
-        if (strict.strays > 0 && has(text, '\\') && 2 * count(escaped, frame).broken < strict.broken) {
+        if (hasStrays && has(text, '\\') && 2 * count(escaped, frame).broken < strict.broken) {
             return escaped;
         }
         TextSource loose = text.with(Syntax.ofText(Syntax.Kind.LOOSE_QUOTES, syntax.signs()));
         long left = count(loose, frame).broken;
         // Two stray quotes can join whole rows to one record that looks right.
-        return left < strict.broken || (left == 0 && frame.names().size() > 2) ? loose : text;
+        return (hasStrays && left < strict.broken)
+                        || (left == 0 && frame.names().size() > 2)
+                ? loose
+                : text;
     }
 
     private static boolean has(TextSource text, char sign) throws IOException {

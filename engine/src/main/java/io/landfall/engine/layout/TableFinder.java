@@ -176,7 +176,8 @@ public final class TableFinder {
 
     private Set<LeftOut.Kind> declaredLines(Frame frame) {
         Set<LeftOut.Kind> declared = new HashSet<>();
-        if (frame.firstLine() == contract.csv().header().skipLines() + 1) {
+        if (!frame.header().isEmpty()
+                && frame.firstLine() == contract.csv().header().skipLines() + 1) {
             declared.add(LeftOut.Kind.TITLE);
         }
         if (contract.csv().header().unitsLine()) {

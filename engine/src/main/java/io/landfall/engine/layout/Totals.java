@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Recognises totals and subtotals. A label alone makes none: the row lacks what identifies the others, or its numbers are
@@ -29,7 +28,7 @@ import java.util.TreeMap;
  */
 final class Totals {
     static final String LEAVE_OUT = "leave-out";
-    private static final String KEEP = "keep";
+    static final String KEEP = "keep";
 
     /** Earlier totals and headings from which a subtotal may count. */
     private static final int MAX_MARKS = 200;
@@ -65,11 +64,17 @@ final class Totals {
 
     /** Whether a row may be a total, so that sums are needed. */
     static boolean isCandidate(Row row, RowShape shape) {
-        int identified = identified(row, shape, -1);
-        return (identified <= 1 && identified < shape.identifying().size()) || labelField(row) >= 0;
+        return lacksIdentity(row, shape) || labelField(row) >= 0;
     }
 
-    private static int labelField(Row row) {
+    /** Whether a row has one identifying cell at most, and lacks others. */
+    static boolean lacksIdentity(Row row, RowShape shape) {
+        int identified = identified(row, shape, -1);
+        return identified <= 1 && identified < shape.identifying().size();
+    }
+
+    /** The field with the label of a total, or -1. */
+    static int labelField(Row row) {
         int found = -1;
         for (int field = 0; field < row.size(); field++) {
             TotalLabel label = TotalLabel.of(row.cells().get(field));
@@ -120,7 +125,7 @@ final class Totals {
         if (!isCandidate(row, shape) || row.misquoted()) {
             return false;
         }
-        SortedMap<Integer, String> numbers = numbers(row);
+        SortedMap<Integer, String> numbers = shape.numbers(row);
         int field = labelField(row);
         if (numbers.isEmpty()) {
             return false;
@@ -221,13 +226,13 @@ final class Totals {
 
     /** One answer holds for all totals of the file that disagree. */
     private boolean settle(Row row, Mark mark) throws UnreadableFileException {
-        TotalCheck check = check(numbers(row), mark);
+        TotalCheck check = check(shape.numbers(row), mark);
         int wrong = check.wrong();
         if (wrong >= 0 && !decided.contains(LEAVE_OUT) && !decided.contains(KEEP)) {
             boolean hasIdentity =
                     identified(row, shape, -1) == shape.identifying().size()
                             && check.matches() == 0
-                            && !isLarge(numbers(row));
+                            && !isLarge(shape.numbers(row));
             decided.add(decisions.decide(
                     question(row.line(), label(row), names.get(wrong), row.text(wrong), sum(wrong, mark)),
                     hasIdentity ? KEEP : LEAVE_OUT));
@@ -236,8 +241,8 @@ final class Totals {
     }
 
     static Question question(long line, String label, String column, String written, ColumnSum sum) {
-        BigDecimal computed =
-                WrittenNumber.of(written).orElseThrow().withPoint().isEmpty() ? sum.withComma() : sum.withPoint();
+        boolean hasComma = WrittenNumber.of(written).orElseThrow().withPoint().isEmpty();
+        BigDecimal computed = hasComma ? sum.withComma() : sum.withPoint();
         return new Question(
                 Question.Kind.TOTAL,
                 String.valueOf(line),
@@ -247,7 +252,7 @@ final class Totals {
                         .with("label", label)
                         .with("column", Decisions.shown(column))
                         .with("total", written)
-                        .with("sum", Decisions.shown(computed.toPlainString())),
+                        .with("sum", Decisions.shown(computed.toPlainString().replace('.', hasComma ? ',' : '.'))),
                 List.of(
                         new Choice(LEAVE_OUT, Message.of("question.total.leave-out")),
                         new Choice(KEEP, Message.of("question.total.keep")),
@@ -257,22 +262,11 @@ final class Totals {
     private boolean found(Row row, Verdict verdict) {
         Map<String, String> values = new HashMap<>();
         if (sampled) {
-            numbers(row).forEach((field, text) -> values.put(String.valueOf(field), text));
+            shape.numbers(row).forEach((field, text) -> values.put(String.valueOf(field), text));
         }
         last = Optional.of(new Total(row.line(), label(row), values, verdict));
         mark();
         return true;
-    }
-
-    private SortedMap<Integer, String> numbers(Row row) {
-        SortedMap<Integer, String> numbers = new TreeMap<>();
-        for (int field = 0; field < sums.length; field++) {
-            if (shape.kinds().get(field) == CellKind.NUMBER
-                    && WrittenNumber.of(row.text(field)).isPresent()) {
-                numbers.put(field, row.text(field));
-            }
-        }
-        return numbers;
     }
 
     private static String label(Row row) {

@@ -105,7 +105,7 @@ public final class RowScreen {
                 return false;
             }
         }
-        return firstSparse(batch, typed) < 0 && firstOddText(batch, typed, false) < 0;
+        return !hasJoinedRows(batch) && firstSparse(batch, typed) < 0 && firstOddText(batch, typed, false) < 0;
     }
 
     /** The first line that may be stored wrongly, or is rejected only for want of a layout. */
@@ -129,6 +129,24 @@ public final class RowScreen {
                                 batch.recordStart(row),
                                 Math.min(MAX_SHOWN, batch.recordLength(row)),
                                 charset)));
+    }
+
+    /** Whether a record of several lines has the delimiters of several rows. */
+    private static boolean hasJoinedRows(SliceBatch batch) {
+        char sign = batch.context().dialect().delimiter();
+        int fields = batch.context().fields();
+        for (int row = 0; fields > 2 && row < batch.rows(); row++) {
+            if (row + 1 == batch.rows() || batch.line(row + 1) > batch.line(row) + 1) {
+                int signs = 0;
+                for (int at = batch.recordStart(row); at < batch.recordStart(row) + batch.recordLength(row); at++) {
+                    signs += batch.data()[at] == sign ? 1 : 0;
+                }
+                if (signs >= 2 * (fields - 1)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private boolean isReadable(RejectedRow row) {

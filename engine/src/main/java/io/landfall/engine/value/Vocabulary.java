@@ -33,6 +33,7 @@ public final class Vocabulary {
     public enum Meaning {
         TOTAL,
         SURE_TOTAL,
+        BALANCE,
         FOOTNOTE,
         MISSING,
         YES,
@@ -40,6 +41,7 @@ public final class Vocabulary {
         UNIT,
         WEEKDAY,
         CODE,
+        DOTTED_CODE,
         ITEM,
         KEY,
         MONEY,

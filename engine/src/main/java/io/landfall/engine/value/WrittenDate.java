@@ -76,6 +76,7 @@ public record WrittenDate(List<String> parts, Optional<DateOrder> fixed, String 
         int day = Integer.parseInt(parts.get(letters.indexOf('D')));
         year = written.length() == 2 ? firstYear + Math.floorMod(year - firstYear, 100) : year;
         boolean exists = year >= 1_000
+                && parts.get(letters.indexOf('D')).length() <= 2
                 && month >= 1
                 && month <= 12
                 && day >= 1

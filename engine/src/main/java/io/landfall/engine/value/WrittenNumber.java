@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 public record WrittenNumber(String withPoint, String withComma, String symbol) {
     private static final int MAX_LENGTH = 64;
     private static final String MINUS_SIGNS = "-−–";
+    private static final Pattern NO_CENTS = Pattern.compile("^[.,][-–—]{1,2}");
     private static final Pattern EXPONENT = Pattern.compile("[eE][-+−]?\\d{1,3}");
 
     /** Reads a text without spaces around it. */
@@ -49,7 +50,9 @@ public record WrittenNumber(String withPoint, String withComma, String symbol) {
         WrittenNumber bare = new WrittenNumber(point, comma, "");
         return digits.length() == text.length()
                 ? Optional.of(bare)
-                : bare.between(text.substring(0, from), text.substring(to));
+                : bare.between(
+                        text.substring(0, from),
+                        NO_CENTS.matcher(text.substring(to)).replaceFirst(""));
     }
 
     private Optional<WrittenNumber> between(String before, String behind) {

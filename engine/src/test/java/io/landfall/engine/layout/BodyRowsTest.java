@@ -67,4 +67,22 @@ class BodyRowsTest {
         assertThatThrownBy(() -> Reading.of(ASK, HEADER + BODY + "Day,Shop,Amount,Pieces\n2025-03-04,West,7,1\n"))
                 .hasMessageContaining("line 5");
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ",Coast,12,1230.75\n" + BODY,
+                ",Opening balance,,5.00\n" + BODY + ",Closing balance,,1235.75\n",
+                BODY + ",Subtotal,,1230.75\n,Tax,,100.00\n,Total,,1330.75\n"
+            })
+    void leavesOutTheOtherSumsOfAStatement(String body) throws IOException {
+        assertThat(Reading.of(ASK, HEADER + body).rows()).isEqualTo(Sales.ROWS);
+    }
+
+    @Test
+    void asksAboutASecondTable() throws IOException {
+        assertThat(Reading.answered(ASK, HEADER + BODY + "\nRefunds\nDue,Firm,Days,Fee\n2025-04-01,Elm,30,5.00\n", 0)
+                        .rows())
+                .isEqualTo(Sales.ROWS);
+    }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,8 @@ class DeclaredHeadTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "\"Day,Shop,Pieces,Amount\"\n\"2025-03-01,Old Town,3,\"\"10.50\"\"\"\n",
+                "{\"Day\":{\"0\":\"2025-03-01\"},\"Shop\":{\"0\":\"Old Town\"},\"Pieces\":{\"0\":3},\"Amount\":{\"0\":10.5}}",
                 "Day         Shop      Pieces  Amount\n2025-03-01  Old Town       3   10.50\n",
                 "Day Shop Pieces Amount\n2025-03-01 \"Old Town\" 3 10.50\n",
                 "'Day','Shop','Pieces','Amount'\n'2025-03-01','Old Town',3,10.50",
@@ -73,5 +76,27 @@ class DeclaredHeadTest {
                 Map.of());
         assertThat(reading.rows()).hasSize(6).hasSameElementsAs(ROWS);
         assertThat(reading.notes()).anyMatch(note -> note.contains("readme.txt"));
+    }
+
+    @Test
+    void twoStrayQuotesJoinNoRows() throws IOException {
+        assertThat(Reading.of(ASK, HEADER + BODY.replace("North,3", "\"North,3").replace("South", "pipe 5\""))
+                        .rows())
+                .hasSize(3);
+    }
+
+    @Test
+    void asksWhichOfTwoEqualListsToStore() throws IOException {
+        assertThat(Reading.answered(ASK, "{\"a\":[{\"Shop\":\"x\"}],\"b\":[{\"Shop\":\"y\"}]}", 1)
+                        .rows())
+                .containsExactly("|y||");
+    }
+
+    @Test
+    void aRepeatedWordDoesNotOutvoteTheOthersOnTheCharset() throws IOException {
+        String text = HEADER + "2025-03-01,Северный порт,1,5 руб.\n" + "2025-03-01,x,1,5 руб.\n".repeat(99);
+        assertThat(Reading.of(ASK, text.getBytes(Charset.forName("windows-1251")), Map.of())
+                        .rows())
+                .startsWith("2025-03-01|Северный порт|1|5.00");
     }
 }

@@ -22,7 +22,11 @@ class GuessedHeaderTest {
         08:00,1,~09:00,3,~10:00,4,5                        | 3 | column_1,column_2,column_3
         Price~1,5~2,25                                     | 2 | Price
         Name~Smith, Ann~Jones, Bo                          | 2 | Name
-        word,Wort~open,offen~name,Name                     | 2 | word,Wort
+        order,sent~A-0,pending~A-1,2025-03-11~A-2,2025-03-12 | 3 | order,sent
+            probe,Pb,Cd~blank,low,none~a,0.5,0.2~b,0.7,0.1     | 3 | probe,Pb,Cd
+            ,sum,sum~,net,tax~town,,~Ely,1,2~Rye,4,3           | 2 | town,sum net,sum tax
+            id,tags~1,a;b;c~2,d;e;f                            | 2 | id,tags
+            word,Wort~open,offen~name,Name                     | 2 | word,Wort
         """)
     void findsTheHeaderWithoutAContract(String lines, long rows, String headers) throws IOException {
         ContractDraft draft = Reading.draft(Reading.file("a.csv", Reading.utf8(lines.replace('~', '\n'))));

@@ -32,7 +32,7 @@ class SpellingsTest {
         number    | 1,200;3,5                       | 1.2;3.5
         number    | 1,200;3.5                       | 1200;3.5
         number    | 12,34,567.5;(7);−2;4-;.5        | 1234567.5;-7;-2;-4;0.5
-        number    | $5;$6;7 €;1 2;Р-12              | 5;6
+        number    | $5;6,-;1 2;Р-12                 | 5;6
         boolean   | да;Nein;perhaps                 | true;false
         date      | 02/01/2025;31/01/2025           | 2025-01-02;2025-01-31
         date      | 02.01.2025;2025-03-04           | 2025-01-02;2025-03-04
@@ -75,5 +75,11 @@ class SpellingsTest {
         assertThat(values(Reading.of(
                         contract("date"), Reading.utf8(table("01/02/2025;13/02/2025")), Map.of(question.id(), "MDY"))))
                 .startsWith("2025-02-01;");
+    }
+
+    @Test
+    void asksBeforeItRejectsASecondCurrency() throws IOException {
+        assertThat(values(Reading.answered(contract("number"), table("$5;$6;7 €"), 0)))
+                .isEqualTo("5;6");
     }
 }

@@ -20,7 +20,21 @@ public final class LineSplitter {
                     .map(word -> word.group(1) == null ? word.group() : word.group(1))
                     .toList();
         }
-        return syntax.kind() == Syntax.Kind.ALIGNED ? aligned(line, syntax.cuts()) : loose(line, syntax.delimiter());
+        return syntax.kind() == Syntax.Kind.ALIGNED
+                ? aligned(line, syntax.cuts())
+                : loose(
+                        syntax.kind() == Syntax.Kind.QUOTED_LINES && isQuoted(line)
+                                ? undoubled(line.substring(1, line.length() - 1))
+                                : line,
+                        syntax.delimiter());
+    }
+
+    /** Whether a whole line is one field in quotes. */
+    public static boolean isQuoted(String line) {
+        return line.length() > 2
+                && line.startsWith("\"")
+                && line.endsWith("\"")
+                && !line.substring(1, line.length() - 1).replace("\"\"", "").contains("\"");
     }
 
     /** A word is never cut: a line that does not keep to the columns stays one cell. */

@@ -40,7 +40,7 @@ public final class JsonArrayFormat implements Format {
             throws IOException {
         InputStream in = TextCharset.json(container.open(entry));
         return contract.place().filter(JsonColumnsReader::isPlace).isPresent()
-                ? new JsonColumnsReader(in, contract)
+                ? new JsonColumnsReader(in, contract, syntax)
                 : new JsonArrayReader(in, contract, syntax);
     }
 

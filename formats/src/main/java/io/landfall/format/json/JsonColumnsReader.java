@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.record.RecordBuilder;
 import io.landfall.format.record.RecordLimits;
@@ -33,6 +34,7 @@ public final class JsonColumnsReader implements RecordReader {
 
     private final JsonFactory factory = JsonRecordDecoder.factory();
     private final RecordBuilder record;
+    private final JsonToken opening;
     private final List<Values> columns = new ArrayList<>();
     private long number;
     private long rows;
@@ -46,7 +48,8 @@ public final class JsonColumnsReader implements RecordReader {
      * @param in UTF-8 without a byte order mark; closed here
      * @throws UnreadableFileException if there is no such object, or its arrays have different lengths
      */
-    public JsonColumnsReader(InputStream in, DatasetContract contract) throws IOException {
+    public JsonColumnsReader(InputStream in, DatasetContract contract, Syntax syntax) throws IOException {
+        this.opening = syntax.kind() == Syntax.Kind.KEYED_COLUMNS ? JsonToken.START_OBJECT : JsonToken.START_ARRAY;
         this.record = new RecordBuilder(contract, true);
         byte[] document;
         try (in) {
@@ -95,7 +98,7 @@ public final class JsonColumnsReader implements RecordReader {
             }
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 String name = parser.currentName();
-                if (parser.nextToken() == JsonToken.START_ARRAY) {
+                if (parser.nextToken() == opening) {
                     add(document, parser, name);
                 } else {
                     parser.skipChildren();
@@ -114,7 +117,7 @@ public final class JsonColumnsReader implements RecordReader {
     private void add(byte[] document, JsonParser parser, String name) throws IOException {
         int start = (int) parser.currentTokenLocation().getByteOffset();
         long length = 0;
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
+        while (!parser.nextValue().isStructEnd()) {
             parser.skipChildren();
             length++;
         }
@@ -168,7 +171,7 @@ public final class JsonColumnsReader implements RecordReader {
             record.startObject();
             for (Values column : columns) {
                 record.name(column.name());
-                column.parser().nextToken();
+                column.parser().nextValue();
                 JsonRecordDecoder.object(column.parser(), record);
             }
             record.endObject();

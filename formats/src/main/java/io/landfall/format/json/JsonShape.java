@@ -35,6 +35,9 @@ public final class JsonShape {
     private static final Set<String> NAME_LISTS =
             Set.of("columns", "cols", "fields", "header", "headers", "names", "meta", "schema");
 
+    /** Keys that APIs give to their rows. */
+    private static final Set<String> ROW_LISTS = Set.of("data", "rows", "items", "records", "results", "features");
+
     private final JsonParser parser;
     private final List<Candidate> candidates = new ArrayList<>();
 
@@ -73,6 +76,7 @@ public final class JsonShape {
                 .map(this::named)
                 .sorted(Comparator.comparing(
                                 (Candidate each) -> isNameList(each.syntax().place()))
+                        .thenComparing(each -> !ROW_LISTS.contains(each.syntax().place()))
                         .thenComparingLong(each -> -each.rows() * each.names().size()))
                 .toList();
     }
@@ -116,6 +120,7 @@ public final class JsonShape {
         List<String> columns = new ArrayList<>();
         Set<String> inner = new LinkedHashSet<>();
         Set<Long> lengths = new HashSet<>();
+        Set<Integer> orders = new HashSet<>();
         long members = 0;
         long objects = 0;
         long innerNames = 0;
@@ -128,6 +133,7 @@ public final class JsonShape {
             if (value == JsonToken.START_OBJECT && objects++ < EXAMPLES && depth < MAX_DEPTH) {
                 List<String> its = object(below, depth + 1);
                 innerNames += its.size();
+                orders.add(its.hashCode());
                 its.forEach(each -> keep(inner, each));
             } else if (value == JsonToken.START_ARRAY && columns.size() < MAX_NAMES) {
                 lengths.add(array(below));
@@ -138,7 +144,15 @@ public final class JsonShape {
         }
         boolean areAlike =
                 objects == 1 ? candidates.size() == before && depth == 1 : 2 * innerNames >= 3L * inner.size();
-        if (objects == members && !inner.isEmpty() && areAlike) {
+        if (objects == members
+                && orders.size() == 1
+                && inner.contains("0")
+                && inner.stream().allMatch(key -> key.matches("\\d+"))) {
+            add(
+                    Syntax.ofRecords(Kind.KEYED_COLUMNS, path.isEmpty() ? "*" : path + ".*", List.of()),
+                    inner.size(),
+                    names);
+        } else if (objects == members && !inner.isEmpty() && areAlike) {
             keyed(path, objects, inner);
         }
         long length = lengths.size() == 1 ? lengths.iterator().next() : 0;

@@ -113,7 +113,7 @@ final class CharsetDetector {
             return List.of(isDeclared && !utf8.isMostlyUtf8() ? declared : "UTF-8");
         }
         Collection<String> proven = proven(expectedWords);
-        List<CyrillicCandidate> readings = CyrillicCandidate.readings(sample);
+        List<CyrillicCandidate> readings = CyrillicCandidate.readings(distinctWords());
         CyrillicCandidate best = readings.get(0);
         if (isDeclared && !Charset.forName(declared).equals(StandardCharsets.UTF_8)) {
             String name = Charset.forName(declared).name();
@@ -148,6 +148,16 @@ final class CharsetDetector {
             possible.add("windows-1251");
         }
         return possible;
+    }
+
+    /** A word that every row repeats, such as a currency, is evidence only once. */
+    private BoundedBytes distinctWords() {
+        String text = new String(sample.array(), 0, sample.length(), StandardCharsets.ISO_8859_1);
+        byte[] words = String.join(" ", new TreeSet<>(List.of(text.split("[\\x00-@|]+", -1))))
+                .getBytes(StandardCharsets.ISO_8859_1);
+        BoundedBytes distinct = new BoundedBytes(SAMPLE);
+        distinct.add(words, 0, words.length);
+        return distinct;
     }
 
     private String plausible(Charset charset) throws UnreadableFileException {
