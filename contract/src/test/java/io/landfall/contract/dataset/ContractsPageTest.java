@@ -39,6 +39,7 @@ class ContractsPageTest {
     @Test
     void thePagesNameEveryPropertyAndEachOfItsChoices() throws IOException {
         String page = Files.readString(PAGE)
+                + Files.readString(PAGE.resolveSibling("reading.md"))
                 + Files.readString(PAGE.resolveSibling("rows-from-apis.md"))
                 + Files.readString(PAGE.resolveSibling("rows-from-topics.md"));
         List<String> properties = new ArrayList<>();
@@ -51,7 +52,7 @@ class ContractsPageTest {
         }
 
         assertThat(properties)
-                .hasSize(37)
+                .hasSize(42)
                 .allSatisfy(property -> assertThat(page).contains("`" + property + "`"));
     }
 

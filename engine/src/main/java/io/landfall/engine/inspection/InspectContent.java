@@ -108,7 +108,8 @@ public final class InspectContent {
         try {
             declared = content.inspect(container, data);
         } catch (UnreadableFileException refusal) {
-            if (container.isOffice()) {
+            // No other reading may make a wrong count of rows right.
+            if (container.isOffice() || refusal.coded().code().equals("text.trailer-rows")) {
                 throw refusal;
             }
             try {

@@ -91,7 +91,7 @@ public final class TableFinder {
             RowShape shape = frame.shape().declared(columnOfField, contract.columns());
             boolean isDeclared = contract.csv().header().unitsLine()
                     && (decisions.neverWaits()
-                            || shape.fit(frame.below().get(0)).isWords());
+                            || !shape.fit(frame.below().get(0)).isData());
             frame = frame.withUnits(Math.max(UnitRows.count(frame.below(), shape), isDeclared ? 1 : 0));
         }
         new ColumnMatch(contract, names, frame, columnOfField, decisions).settle(true);

@@ -56,6 +56,13 @@ class TrustedDraftTest {
     }
 
     @Test
+    void anAmountKeepsItsCurrencyAsItsUnit() throws IOException {
+        ContractDraft draft = Reading.draft(csv("a;b\nx;1.200,50 EUR\n"));
+        assertThat(draft.contract().columns().get(1).unit()).contains("EUR");
+        assertThat(draft.trial().notes()).isEmpty();
+    }
+
+    @Test
     void severalFilesMakeOneDraft() throws IOException {
         ContractDraft draft = Reading.draft(csv("id,mass\n1,2\n2,3\n"), csv("MASS;ID;Note\n2,5;3;wet\n4;4;dry\n"));
         assertThat(draft.trial().stored().types()).containsExactly("integer", "number", "string");

@@ -69,7 +69,7 @@ public record Reading(List<String> rows, long rejected, List<String> notes, Cont
 
     /** Reads in many ranges. */
     public static Reading of(DatasetContract contract, byte[] content, Map<String, String> answers) throws IOException {
-        long rangeBytes = content.length / 3 + 1;
+        long rangeBytes = content.length / 3L + 1;
         return of(
                 contract,
                 content,

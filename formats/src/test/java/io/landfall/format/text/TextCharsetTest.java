@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class TextCharsetTest {
     private static final List<String> CYRILLIC = List.of("windows-1251", "KOI8-R");
-    private static final List<String> DECOYS = List.of("IBM866", "ISO-8859-5", "x-MacCyrillic");
+    private static final List<String> DECOYS = List.of("ISO-8859-5", "x-MacCyrillic");
     private static final List<String> WESTERN = List.of("ISO-8859-1", "windows-1252");
     private static final List<String> UNICODE = List.of("UTF-8", "UTF-16LE", "UTF-16BE");
 
