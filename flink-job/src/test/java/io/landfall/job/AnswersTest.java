@@ -50,6 +50,7 @@ class AnswersTest {
                   - {name: amount, logicalType: number}
             customProperties:
               - {property: landfall.reading, value: ask}
+              - {property: landfall.filePattern, value: ['*.csv', '*/*.csv']}
             """;
 
     @RegisterExtension

@@ -173,8 +173,10 @@ class IngestionTest {
             assertThat(entry.notes())
                     .as(charset)
                     .containsExactly(
+                            "The column 'Примечание' is missing, and the file has 'Оператор [имя]'. Is that its new name?"
+                                    + " Assumed: no, leave the column empty",
                             "desirable columns are missing: 'Примечание'",
-                            "columns that the contract doesn't name were left out: 'Оператор'");
+                            "columns that the contract doesn't name were left out: 'Оператор [имя]'");
         }
     }
 
@@ -196,8 +198,9 @@ class IngestionTest {
         assertThat(rows(zip, "sensor, _row")).containsExactly("a|1", "b|2", "c|3", "d|4");
         assertThat(bad(zip, "_row, line, rule")).containsExactly("5|3|maximum");
         drop("twice", "unlike.zip", zip("one.csv", ROWS, "two.csv", "x\n1\n"));
-        assertThat(closed("twice", "unlike.zip", 1).failure().orElseThrow().reason())
-                .isEqualTo("entries-differ");
+        LedgerEntry unlike = closed("twice", "unlike.zip", 1);
+        assertThat(rows(unlike, "sensor")).containsExactly("a", "b", "c");
+        assertThat(unlike.notes()).singleElement().asString().contains("were left out", "two.csv");
     }
 
     @Test

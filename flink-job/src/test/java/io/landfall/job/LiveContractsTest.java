@@ -188,33 +188,33 @@ class LiveContractsTest {
         ProposedContract first = proposed(hdfs);
         assertThat(first.questions())
                 .containsExactly(new Question(
-                        Message.of("draft.date-order").with("example", "01/02/2026"),
+                        Message.of("question.date-order").with("column", "day").with("example", "01/02/2026"),
                         List.of(Message.of("draft.date-order.day"), Message.of("draft.date-order.month")),
-                        1));
+                        0));
         assertThat(first.sample().rows())
                 .containsExactly(
-                        List.of("Oslo", "2026-01-02", "12", "true"), List.of("Riga", "2026-02-02", "", "false"));
+                        List.of("Oslo", "2026-02-01", "12", "true"), List.of("Riga", "2026-02-02", "", "false"));
 
         CommandFiles.send(job.commands(), "accept-asks", "accept", Map.of("dataset", "visits", "ask", "true"));
         assertThat(answer("accept-asks")).contains("is not accepted yet", "01/02/2026");
         assertThat(first.yaml()).contains("landfall.open");
-        CommandFiles.send(job.commands(), "propose-1", "propose", Map.of("dataset", "visits", "answers", "0"));
+        CommandFiles.send(job.commands(), "propose-1", "propose", Map.of("dataset", "visits", "answers", "1"));
         assertThat(answer("propose-1")).isEqualTo("the contract accepts 2 of 2 rows");
         CommandFiles.send(job.commands(), "propose-2", "propose", Map.of("dataset", "visits", "rename", "free=entry"));
         assertThat(answer("propose-2")).isEqualTo("the contract accepts 2 of 2 rows");
         CommandFiles.send(job.commands(), "propose-3", "propose", Map.of("dataset", "visits", "rename", "entry=day"));
         assertThat(answer("propose-3")).startsWith("no contract can be drafted").contains("day");
         ProposedContract second = proposed(hdfs);
-        assertThat(second.questions()).extracting(Question::chosen).containsExactly(0);
+        assertThat(second.questions()).extracting(Question::chosen).containsExactly(1);
         assertThat(second.sample().columns())
                 .containsExactly(
                         new TableSample.Column("place", 0, 2, "", ""),
-                        new TableSample.Column("day", 0, 2, "2026-02-01", "2026-02-02"),
+                        new TableSample.Column("day", 0, 2, "2026-01-02", "2026-02-02"),
                         new TableSample.Column("visitors", 1, 1, "12", "12"),
                         new TableSample.Column("entry", 0, 2, "", ""));
 
         CommandFiles.send(
-                job.commands(), "accept-3", "accept", Map.of("dataset", "visits", "answers", "0", "ask", "true"));
+                job.commands(), "accept-3", "accept", Map.of("dataset", "visits", "answers", "1", "ask", "true"));
         LedgerEntry entry = job.closed("visits", "guests.csv", 1);
         CommandFiles.send(
                 job.commands(),
@@ -226,7 +226,7 @@ class LiveContractsTest {
         assertThat(stored).isEqualTo(second.sample());
         assertThat(RunningJob.query("SELECT place, day, visitors, entry FROM " + job.parquet(entry, Part.Kind.CURATED)
                         + " ORDER BY _row"))
-                .containsExactly("Oslo|2026-02-01|12|true", "Riga|2026-02-02|null|false");
+                .containsExactly("Oslo|2026-01-02|12|true", "Riga|2026-02-02|null|false");
     }
 
     private static ProposedContract proposed(Hdfs hdfs) throws IOException {

@@ -87,7 +87,8 @@ final class MadeFiles {
         files.put("odd-same.csv", new Made(made(files, "a-0000.csv").content(), Status.DUPLICATE, "", 0, 0, 0));
         byte[] noText = bytes("sensor\0,value\na,1\n");
         noText[6] = (byte) 0xFF;
-        files.put("odd-bytes.csv", new Made(noText, Status.FAILED, "charset", 0, 0, 0));
+        // In another charset this is a header with one more letter, so the file waits, alone in its unit.
+        files.put("odd-bytes.csv", new Made(noText, Status.FAILED, "question", 0, 0, 0));
         files.put(
                 "odd-packed.csv.gz",
                 new Made(PackedBytes.gzip(bytes(HEADER + "p,5\nq,6\n")), Status.SEALED, "", 2, 0, 11));

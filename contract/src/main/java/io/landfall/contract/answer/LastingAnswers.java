@@ -31,7 +31,7 @@ public record LastingAnswers(List<Lasting> answers) {
      * @param question the question's id
      * @param folder of the files that it holds for, below the dataset's; external text
      * @param choice the value of the choice
-     * @param label the choice for people
+     * @param label question and choice for people
      * @param alias what it added to the contract; such an answer holds through the contract, for all folders
      */
     public record Lasting(

@@ -98,6 +98,8 @@ final class AnswerQuestion implements Verb {
         Function<LedgerEntry, String> folder = entry ->
                 alias.isPresent() ? "" : LastingAnswers.folderOf(entry.file().name());
         Set<String> folders = waiting.stream().map(folder).collect(Collectors.toCollection(TreeSet::new));
+        Message label =
+                Message.of("answer.given").with("question", question.text()).with("choice", choice.label());
         List<LedgerEntry> all =
                 fileId.isPresent() ? answerable(order, hdfs.ledger().waiting(dataset)) : waiting;
         return new Plan(
@@ -109,7 +111,7 @@ final class AnswerQuestion implements Verb {
                                 question.id(),
                                 name,
                                 choice.value(),
-                                choice.label(),
+                                label,
                                 alias,
                                 order.requestedBy(),
                                 clock.instant()))
