@@ -1,5 +1,5 @@
 @import io.landfall.bot.person.Person
-@import io.landfall.bot.file.Asked
+@import io.landfall.bot.file.ShownQuestion
 @import io.landfall.bot.file.FileView
 @import io.landfall.bot.text.Texts
 @import io.landfall.bot.report.Reports
@@ -11,7 +11,7 @@
 @param Person person
 @param FileView file
 @param String remark
-@param Optional<Asked> asked
+@param Optional<ShownQuestion> asked
 @param long sharing
 @param List<FileView> generations
 @param Optional<FileView> successor

@@ -1,10 +1,10 @@
-@import io.landfall.bot.file.Asked
+@import io.landfall.bot.file.ShownQuestion
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.answer.Choices
 @import io.landfall.contract.reading.Question
 @import java.util.List
 @param Texts texts
-@param Asked asked
+@param ShownQuestion asked
 <div class="question">
   <p class="text"><bdi>${texts.said(asked.question().text())}</bdi></p>
   <div class="choices">

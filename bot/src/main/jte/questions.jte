@@ -1,12 +1,12 @@
 @import io.landfall.bot.dataset.Datasets
-@import io.landfall.bot.file.Asked
+@import io.landfall.bot.file.ShownQuestion
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.layout.FileRef
 @import java.util.List
 @param Texts texts
 @param Person person
-@param List<Asked> questions
+@param List<ShownQuestion> questions
 @param Datasets datasets
 @template.layout(texts = texts, person = person, title = texts.get("questions"), content = @`
   <p class="back"><a href="/">${texts.get("files")}</a></p>
@@ -14,7 +14,7 @@
   @if(questions.isEmpty())
     <p class="empty">${texts.get("questions.none")}</p>
   @endif
-  @for(Asked asked : questions)
+  @for(ShownQuestion asked : questions)
     <h2><bdi>${datasets.title(asked.file().dataset())}</bdi>: ${texts.get("questions.waiting", asked.count())}</h2>
     <p class="names">
       @for(FileRef file : asked.files())

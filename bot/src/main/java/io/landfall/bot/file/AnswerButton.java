@@ -49,7 +49,7 @@ public final class AnswerButton implements ButtonAction {
     /** The arguments of that command; empty if there is no such button. */
     static Optional<Map<String, String>> arguments(FileState state, String action) {
         if (!action.matches(REOPEN + "-(file|all)")) {
-            return Asked.arguments(state, action);
+            return ShownQuestion.arguments(state, action);
         }
         return Optional.of(Map.of(
                 "dataset",

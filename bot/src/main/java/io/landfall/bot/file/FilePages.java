@@ -70,7 +70,7 @@ public final class FilePages implements WebFeature {
     }
 
     private void openQuestions(Context context) {
-        List<Asked> open =
+        List<ShownQuestion> open =
                 database.inTransaction(transaction -> questions.oldest(transaction, Visitors.of(context), PAGE));
         Pages.show(context, "questions", Map.of("questions", open, "datasets", datasets));
     }
@@ -161,10 +161,10 @@ public final class FilePages implements WebFeature {
                         "remark",
                         remark(state, Pages.texts(context)),
                         "asked",
-                        Asked.of(state),
+                        ShownQuestion.of(state),
                         "sharing",
                         database.inTransaction(transaction -> questions.sharedBy(transaction, state))
-                                .map(Asked::count)
+                                .map(ShownQuestion::count)
                                 .orElse(0L),
                         "successor",
                         successor,

@@ -68,7 +68,7 @@ public final class OpenQuestions {
     }
 
     private void show(Transaction transaction, Round round, String dataset, Instant happened) {
-        Optional<Asked> asked = find(transaction, round.questionKey());
+        Optional<ShownQuestion> asked = find(transaction, round.questionKey());
         for (long chatId : chats.subscribed(transaction, happened, dataset)) {
             Texts texts = messages.texts(transaction, chatId);
             messages.put(
@@ -81,17 +81,17 @@ public final class OpenQuestions {
     }
 
     /** The message of a question. */
-    Content.Text text(Asked asked, Texts texts) {
+    Content.Text text(ShownQuestion asked, Texts texts) {
         return QuestionText.of(asked, datasets.title(asked.file().dataset()), texts);
     }
 
     /** The question of a file with all files that share it, if the file waits. */
-    Optional<Asked> sharedBy(Transaction transaction, FileState state) {
+    Optional<ShownQuestion> sharedBy(Transaction transaction, FileState state) {
         return key(state).flatMap(key -> find(transaction, key));
     }
 
     /** The oldest open questions of the datasets that a person sees. */
-    List<Asked> oldest(Transaction transaction, Person person, int max) {
+    List<ShownQuestion> oldest(Transaction transaction, Person person, int max) {
         return transaction
                 .query(
                         "select question_key, dataset from asking_file join landed_file using (file_key)"
@@ -111,7 +111,7 @@ public final class OpenQuestions {
                 .orElse(0L);
     }
 
-    private static Optional<Asked> find(Transaction transaction, String key) {
+    private static Optional<ShownQuestion> find(Transaction transaction, String key) {
         List<FileState> first = transaction.query(
                 "select body from asking_file join landed_file using (file_key)"
                         + " where question_key = ? order by asking_file.seq limit ?",
@@ -124,7 +124,7 @@ public final class OpenQuestions {
         return first.stream()
                 .findFirst()
                 .flatMap(FileState::question)
-                .map(question ->
-                        new Asked(question, first.stream().map(FileState::file).toList(), count, true));
+                .map(question -> new ShownQuestion(
+                        question, first.stream().map(FileState::file).toList(), count, true));
     }
 }

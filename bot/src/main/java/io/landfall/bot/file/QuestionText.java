@@ -20,7 +20,7 @@ final class QuestionText {
 
     private QuestionText() {}
 
-    static Content.Text of(Asked asked, String dataset, Texts texts) {
+    static Content.Text of(ShownQuestion asked, String dataset, Texts texts) {
         Question question = asked.question();
         HtmlText text = new HtmlText(texts)
                 .text("❓ ")

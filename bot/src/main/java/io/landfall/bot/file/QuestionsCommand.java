@@ -39,12 +39,12 @@ public final class QuestionsCommand implements BotCommand, ButtonAction {
 
     @Override
     public Content.Text answer(Transaction transaction, CommandCall call) {
-        List<Asked> open = questions.oldest(transaction, call.person(), MAX_QUESTIONS + 1);
+        List<ShownQuestion> open = questions.oldest(transaction, call.person(), MAX_QUESTIONS + 1);
         HtmlText text = new HtmlText(call.texts())
                 .bold(call.texts().get(open.isEmpty() ? "questions.none" : WORD))
                 .line();
         List<List<Button>> buttons = new ArrayList<>();
-        for (Asked asked : open.subList(0, Math.min(MAX_QUESTIONS, open.size()))) {
+        for (ShownQuestion asked : open.subList(0, Math.min(MAX_QUESTIONS, open.size()))) {
             String number = (buttons.size() + 1) + ". ";
             text.line()
                     .bold(number)
@@ -64,9 +64,10 @@ public final class QuestionsCommand implements BotCommand, ButtonAction {
 
     @Override
     public String press(Transaction transaction, ButtonCall press) {
-        Optional<Asked> asked = files.find(transaction, press)
-                .flatMap(state ->
-                        press.argument().endsWith(SHARED) ? questions.sharedBy(transaction, state) : Asked.of(state));
+        Optional<ShownQuestion> asked = files.find(transaction, press)
+                .flatMap(state -> press.argument().endsWith(SHARED)
+                        ? questions.sharedBy(transaction, state)
+                        : ShownQuestion.of(state));
         if (asked.isEmpty()) {
             return press.texts().get("state.ended");
         }

@@ -126,16 +126,6 @@ public sealed interface EventData {
             Optional<FileReading> reading)
             implements EventData {
 
-        public FileValidated(
-                FileRef file,
-                RowCounts rows,
-                Map<String, Long> rejectsByRule,
-                List<RejectedLine> firstRejects,
-                List<String> notes,
-                List<Message> codedNotes) {
-            this(file, rows, rejectsByRule, firstRejects, notes, codedNotes, Optional.empty());
-        }
-
         public FileValidated {
             rejectsByRule = EventLimits.rules(rejectsByRule);
             firstRejects = EventLimits.first(firstRejects);
@@ -149,7 +139,7 @@ public sealed interface EventData {
                 Map<String, Long> rejectsByRule,
                 List<RejectedLine> firstRejects,
                 List<String> notes) {
-            this(file, rows, rejectsByRule, firstRejects, notes, List.of());
+            this(file, rows, rejectsByRule, firstRejects, notes, List.of(), Optional.empty());
         }
     }
 

@@ -163,7 +163,7 @@ final class Examples {
             new EventData.FileArrived(FILE, 1_056_293, TIME, ArrivalState.WHOLE, Optional.empty()),
             new EventData.FileLanded(FILE, 1_056_293, SHA256, Layout.raw(UNIT, DAY), 1),
             new EventData.FileProgress(FILE, 1, 1, 3000),
-            new EventData.FileValidated(FILE, ROWS, REJECTS, FIRST, Message.inEnglish(NOTES), NOTES),
+            new EventData.FileValidated(FILE, ROWS, REJECTS, FIRST, Message.inEnglish(NOTES), NOTES, Optional.empty()),
             new EventData.FilePreprocessed(FILE, 2990, 0, List.of()),
             new EventData.FileSealed(
                     FILE, ROWS, "1.0.0", Layout.ledger(UNIT), List.of(GOOD.path()), List.of(BAD.path())),

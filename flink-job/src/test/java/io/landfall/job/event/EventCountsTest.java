@@ -70,7 +70,8 @@ class EventCountsTest {
         RowCounts rows = new RowCounts(1, 1, 0, 0);
 
         counts.count(new FileValidated(FILE, rows, Map.of(), List.of(), List.of("column a is missing")));
-        counts.count(new FileValidated(FILE, rows, Map.of(), List.of(), List.of(note.english()), List.of(note)));
+        counts.count(new FileValidated(
+                FILE, rows, Map.of(), List.of(), List.of(note.english()), List.of(note), Optional.empty()));
 
         assertThat(note.english()).isEqualTo("the file has 21 MB, more than the 20 MB that its contract expects");
         assertThat(metrics.value("landfall.dataset=trades.oversizedFiles")).isOne();

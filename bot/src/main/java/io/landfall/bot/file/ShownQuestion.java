@@ -18,17 +18,17 @@ import java.util.regex.Pattern;
  * @param count how many there are
  * @param shared whether an answer is for all files that wait with the question, also those that come meanwhile
  */
-public record Asked(Question question, List<FileRef> files, long count, boolean shared) {
+public record ShownQuestion(Question question, List<FileRef> files, long count, boolean shared) {
     private static final Pattern ACTION = Pattern.compile("([0-9])-(file|all)(-lasting)?");
 
     /** Copies the list. */
-    public Asked {
+    public ShownQuestion {
         files = List.copyOf(files);
     }
 
     /** The question of one file, if it waits. */
-    static Optional<Asked> of(FileState state) {
-        return state.openQuestion().map(question -> new Asked(question, List.of(state.file()), 1, false));
+    static Optional<ShownQuestion> of(FileState state) {
+        return state.openQuestion().map(question -> new ShownQuestion(question, List.of(state.file()), 1, false));
     }
 
     /** The file whose rows are shown. */
