@@ -128,7 +128,8 @@ final class DraftColumns {
         return dialect.withValues(hasComma ? ',' : '.', thousands, symbols, List.of());
     }
 
-    /** The columns, with the places that they have in the first table. Only the first time and the key are required. */
+    /** The columns, with the places that they have in the first table. Only the first time and the key are required;
+     * of a workbook all filled columns, since nothing else keeps its totals from being stored. */
     List<ColumnDraft> drafts(FoundTable first, Questions questions) throws UnreadableFileException {
         CleanNames names = new CleanNames();
         List<ColumnDraft> drafts = new ArrayList<>();
@@ -174,7 +175,9 @@ final class DraftColumns {
                             .findFirst()
                             .orElse(""),
                     decision.type(),
-                    isKey || (isTime && isFilled),
+                    isKey
+                            || (isFilled
+                                    && (isTime || (first.format() == FileFormat.XLSX && column.count(Sign.VALUE) > 0))),
                     decision.remark(),
                     isKey ? Values.KEY : decision.values(),
                     type.equals("string") ? List.of() : List.copyOf(column.missingWords)));
