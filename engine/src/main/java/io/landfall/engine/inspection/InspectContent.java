@@ -7,6 +7,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.layout.Decisions;
+import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.container.Container;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.Original;

@@ -6,6 +6,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Table;
 import io.landfall.engine.layout.Decisions;
 import io.landfall.engine.layout.TableFinder;
+import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.validation.WrittenColumn;
 import io.landfall.format.Formats;
 import io.landfall.format.container.Container;

@@ -3,6 +3,7 @@ package io.landfall.engine.inspection;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.CompanionNames;
+import io.landfall.engine.manifest.Inspection;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

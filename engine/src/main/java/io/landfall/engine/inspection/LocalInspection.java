@@ -3,6 +3,8 @@ package io.landfall.engine.inspection;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.reading.TableLayout;
+import io.landfall.engine.manifest.Inspection;
+import io.landfall.engine.manifest.LandedFile;
 import io.landfall.format.source.Original;
 import java.io.IOException;
 import java.time.Instant;

@@ -8,6 +8,8 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.Decisions;
+import io.landfall.engine.manifest.Inspection;
+import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.BatchPool;
 import io.landfall.engine.parsing.LocalRows;
 import io.landfall.engine.storage.SampleRows;

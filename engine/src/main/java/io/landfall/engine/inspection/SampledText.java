@@ -15,6 +15,8 @@ import io.landfall.engine.layout.Frame;
 import io.landfall.engine.layout.SkippedLines;
 import io.landfall.engine.layout.TableFinder;
 import io.landfall.engine.layout.TextHead;
+import io.landfall.engine.manifest.Header;
+import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.value.TotalLabel;
 import io.landfall.format.Formats;
 import io.landfall.format.container.Container;

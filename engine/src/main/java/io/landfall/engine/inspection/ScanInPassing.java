@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.container.Container;
 import io.landfall.format.csv.RecordScanner;
 import io.landfall.format.source.UnreadableFileException;

@@ -1,4 +1,4 @@
-/** What a file is made of: its tables, their ranges and its companions, and the manifest that pins them. */
+/** Reads a file to its end, and finds its tables, their ranges and its companions. */
 @NullMarked
 package io.landfall.engine.inspection;
 

@@ -1,7 +1,7 @@
 package io.landfall.engine.parsing;
 
 import io.landfall.contract.dataset.Column;
-import io.landfall.engine.inspection.Corrections;
+import io.landfall.engine.manifest.Corrections;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package io.landfall.engine.parsing;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.UnitRef;
-import io.landfall.engine.inspection.Corrections;
-import io.landfall.engine.inspection.LandedFile;
+import io.landfall.engine.manifest.Corrections;
+import io.landfall.engine.manifest.LandedFile;
 import io.landfall.format.container.Container;
 import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.ContentLimits;

@@ -3,7 +3,7 @@ package io.landfall.engine.parsing;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
-import io.landfall.engine.inspection.LandedFile;
+import io.landfall.engine.manifest.LandedFile;
 import io.landfall.format.csv.RecordRange;
 import io.landfall.format.json.JsonLinesReader;
 import java.io.ByteArrayInputStream;

@@ -9,7 +9,7 @@ import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.SqlInputs.OtherFile;
+import io.landfall.engine.manifest.SqlInputs.OtherFile;
 import io.landfall.engine.sql.SqlAnswer.Mistake;
 import io.landfall.engine.sql.SqlRequest.Others;
 import io.landfall.engine.storage.ComputedParts;

@@ -3,7 +3,7 @@ package io.landfall.engine.trial;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.engine.inspection.LandedFile;
+import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.preprocessing.Preprocessing;
 import io.landfall.engine.storage.ReadValues;
 import io.landfall.engine.trial.ContractTrial.SourceFile;

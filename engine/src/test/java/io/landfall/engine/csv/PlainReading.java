@@ -5,7 +5,7 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.engine.csv.WholeText.Row;
 import io.landfall.engine.csv.WholeText.Table;
-import io.landfall.engine.inspection.Header;
+import io.landfall.engine.manifest.Header;
 import io.landfall.format.container.Container;
 import io.landfall.format.text.TextCharset;
 import java.nio.charset.Charset;

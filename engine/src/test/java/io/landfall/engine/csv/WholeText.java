@@ -3,7 +3,7 @@ package io.landfall.engine.csv;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.engine.inspection.LandedBytes;
-import io.landfall.engine.inspection.LandedFile;
+import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.ParsedText;
 import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.parsing.ReadRange;

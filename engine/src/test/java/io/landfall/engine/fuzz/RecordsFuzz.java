@@ -10,7 +10,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.engine.inspection.LandedBytes;
-import io.landfall.engine.inspection.LandedFile;
+import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.ParsedText;
 import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.parsing.ReadRange;

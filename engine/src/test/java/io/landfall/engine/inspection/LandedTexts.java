@@ -4,6 +4,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.manifest.LandedFile;
 import io.landfall.format.csv.RecordRange;
 import java.time.Instant;
 import java.util.List;

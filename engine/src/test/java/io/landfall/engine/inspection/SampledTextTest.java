@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.Reading;
 import io.landfall.engine.layout.Sales;
+import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.container.Container;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;

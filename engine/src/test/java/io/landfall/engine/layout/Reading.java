@@ -11,7 +11,7 @@ import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.draft.ChosenAnswers;
 import io.landfall.engine.draft.ContractDraft;
 import io.landfall.engine.inspection.InspectContent;
-import io.landfall.engine.inspection.Inspection;
+import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.trial.ContractTrial;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.format.csv.RecordRange;

@@ -8,7 +8,7 @@ import io.landfall.contract.dataset.ContractSql.Computed;
 import io.landfall.contract.dataset.ContractSql.Place;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.inspection.SqlInputs;
+import io.landfall.engine.manifest.SqlInputs;
 import io.landfall.engine.sql.SqlAnswer.Stored;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.engine.inspection.LandedBytes;
-import io.landfall.engine.inspection.LandedFile;
+import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.ParsedText;
 import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.parsing.ReadRange;

@@ -2,8 +2,8 @@ package io.landfall.job.contracts;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.text.UntrustedText;
-import io.landfall.engine.inspection.Inspection;
 import io.landfall.engine.inspection.LocalCompanions;
+import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.trial.LocalFile;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.inspection.InspectContent;
-import io.landfall.engine.inspection.Inspection;
+import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.trial.ContractTrial;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;

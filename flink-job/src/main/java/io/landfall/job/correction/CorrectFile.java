@@ -13,7 +13,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
-import io.landfall.engine.inspection.Corrections;
+import io.landfall.engine.manifest.Corrections;
 import io.landfall.job.correction.CorrectedTable.Row;
 import io.landfall.job.correction.RejectedRecords.Reject;
 import io.landfall.job.landing.Claim;

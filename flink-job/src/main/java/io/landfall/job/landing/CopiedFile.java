@@ -4,7 +4,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.inspection.Inspection;
+import io.landfall.engine.manifest.Inspection;
 import java.util.List;
 import java.util.Optional;
 

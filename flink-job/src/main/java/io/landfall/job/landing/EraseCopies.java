@@ -7,7 +7,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.Manifest;
+import io.landfall.engine.manifest.Manifest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

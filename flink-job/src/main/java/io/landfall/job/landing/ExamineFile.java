@@ -11,7 +11,7 @@ import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.InspectContent;
-import io.landfall.engine.inspection.Inspection;
+import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;

@@ -6,7 +6,7 @@ import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.Manifest;
+import io.landfall.engine.manifest.Manifest;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -2,8 +2,8 @@ package io.landfall.job.landing;
 
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.reading.TableLayout;
-import io.landfall.engine.inspection.LandedFile;
-import io.landfall.engine.inspection.Manifest.Split;
+import io.landfall.engine.manifest.LandedFile;
+import io.landfall.engine.manifest.Manifest.Split;
 import io.landfall.format.csv.RecordRange;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.landfall.job.landing;
 
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.Manifest;
+import io.landfall.engine.manifest.Manifest;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collections;

@@ -4,7 +4,7 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.inspection.LandedFile;
+import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.storage.Footers;
 import io.landfall.format.csv.RecordRange;
 import java.io.IOException;

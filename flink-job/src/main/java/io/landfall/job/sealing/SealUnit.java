@@ -12,7 +12,7 @@ import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.Manifest;
+import io.landfall.engine.manifest.Manifest;
 import io.landfall.engine.storage.FileResult;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.event.JsonTypeInformation;

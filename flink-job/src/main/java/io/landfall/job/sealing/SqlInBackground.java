@@ -2,8 +2,8 @@ package io.landfall.job.sealing;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.LandedFile;
-import io.landfall.engine.inspection.Manifest;
+import io.landfall.engine.manifest.LandedFile;
+import io.landfall.engine.manifest.Manifest;
 import io.landfall.engine.sql.ApplySql;
 import io.landfall.engine.sql.TypedFile;
 import io.landfall.engine.storage.FileResult;

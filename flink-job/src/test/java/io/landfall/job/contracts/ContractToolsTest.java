@@ -166,8 +166,8 @@ class ContractToolsTest {
                           2 rows, first line 2: A has only 1.5
                           Layout: UTF-8, commas, header in line 1
 
-                  pump  pressure
-                  C     3.5
+                          pump  pressure
+                          C     3.5
 
                         """);
         Files.writeString(sql, "CREATE VIEW checks AS SELECT count(*) < 5 AS \"too few pumps\" FROM input");

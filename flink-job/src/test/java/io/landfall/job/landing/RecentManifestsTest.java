@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.Manifest;
+import io.landfall.engine.manifest.Manifest;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;

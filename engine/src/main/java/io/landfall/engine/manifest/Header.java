@@ -1,4 +1,4 @@
-package io.landfall.engine.inspection;
+package io.landfall.engine.manifest;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect;
@@ -25,12 +25,12 @@ public final class Header {
     private Header() {}
 
     /** The fields' names in a header record, in the file's order, with the contract's replacements made. */
-    static List<String> names(byte[] record, CsvDialect dialect) throws UnreadableFileException {
+    public static List<String> names(byte[] record, CsvDialect dialect) throws UnreadableFileException {
         return fields(record, dialect).stream().map(dialect.header().renaming()).toList();
     }
 
     /** Names for the fields of files without a header: those of the columns that stand at their positions. */
-    static List<String> positional(byte[] firstRecord, DatasetContract contract, CsvDialect dialect)
+    public static List<String> positional(byte[] firstRecord, DatasetContract contract, CsvDialect dialect)
             throws UnreadableFileException {
         int fields = firstRecord.length == 0
                 ? contract.columns().stream().mapToInt(Column::position).max().orElse(0)
@@ -128,7 +128,7 @@ public final class Header {
      *
      * @return warnings about a file that is accepted
      */
-    static List<Message> check(List<String> header, DatasetContract contract) throws UnreadableFileException {
+    public static List<Message> check(List<String> header, DatasetContract contract) throws UnreadableFileException {
         int[] columnOfField = columnOfField(header, contract);
         refuseAmbiguous(header, contract);
         BitSet found = new BitSet();

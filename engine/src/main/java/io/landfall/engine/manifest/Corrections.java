@@ -1,4 +1,4 @@
-package io.landfall.engine.inspection;
+package io.landfall.engine.manifest;
 
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.KeptCompanion;

@@ -1,4 +1,4 @@
-package io.landfall.engine.inspection;
+package io.landfall.engine.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +13,7 @@ import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.dataset.FileRules.EmptyFile;
 import io.landfall.contract.dataset.FileRules.UnexpectedColumns;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.inspection.ContractsOf;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

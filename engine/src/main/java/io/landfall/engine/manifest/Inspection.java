@@ -1,9 +1,9 @@
-package io.landfall.engine.inspection;
+package io.landfall.engine.manifest;
 
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.TableLayout;
-import io.landfall.engine.inspection.LandedFile.Entry;
+import io.landfall.engine.manifest.LandedFile.Entry;
 import io.landfall.format.csv.RecordRange;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.landfall.engine.inspection;
+package io.landfall.engine.manifest;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
