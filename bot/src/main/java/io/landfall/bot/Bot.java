@@ -145,14 +145,10 @@ final class Bot implements AutoCloseable {
                 new ReportCommand(datasets, messages, pending, clock),
                 new MessagesCommand(datasets, chats, messages),
                 new LanguageCommand(messages)));
-        explained.addAll(JobCommand.all(datasets, pending));
-        explained.addAll(DeploymentCommand.all(pending));
         Visitors visitors = new Visitors(database, persons, messages, settings.webAddress(), settings.here(), clock);
-        explained.addAll(
-                List.of(new BotDeploymentsCommand(new Deployments()), new InviteCommand(persons, records, () -> name)));
-        explained.addAll(List.of(new PeopleCommand(persons), visitors));
-        this.commands = new ArrayList<>(explained);
-        this.commands.add(1, new HelpCommand(explained));
+        explained.addAll(operatingCommands(datasets, pending, persons, records));
+        explained.add(visitors);
+        this.commands = withHelp(explained);
         this.rejectsButton = new RejectsButton(files, pending, messages);
         InboxFolder inbox = new InboxFolder(settings.inbox(), settings.sentinel());
         this.sentFiles = new SentFiles(database, datasets, messages, records, inbox);
@@ -202,6 +198,22 @@ final class Bot implements AutoCloseable {
         this.takeEvents = new TakeEvents(database, lastSeen, reactions, clock);
         Commands words = new Commands(commands, buttons, sentFiles, messages, records, () -> name);
         this.answerUpdates = new AnswerUpdates(database, persons, records, words, messages, chats, clock);
+    }
+
+    private static List<BotCommand> withHelp(List<BotCommand> explained) {
+        List<BotCommand> all = new ArrayList<>(explained);
+        all.add(1, new HelpCommand(explained));
+        return all;
+    }
+
+    private List<BotCommand> operatingCommands(
+            Datasets datasets, PendingCommands pending, Persons persons, CommandRecords records) {
+        List<BotCommand> operating = new ArrayList<>(JobCommand.all(datasets, pending));
+        operating.addAll(DeploymentCommand.all(pending));
+        operating.add(new BotDeploymentsCommand(new Deployments()));
+        operating.add(new InviteCommand(persons, records, () -> name));
+        operating.add(new PeopleCommand(persons));
+        return operating;
     }
 
     private static List<ButtonAction> withButtons(List<BotCommand> commands) {

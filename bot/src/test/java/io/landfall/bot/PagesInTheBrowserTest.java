@@ -152,6 +152,10 @@ final class PagesInTheBrowserTest {
                 "system", "/system",
                 "missing", "/nothing"));
         pages.put("login", "/login/code");
+        showsAQuestion();
+    }
+
+    private static void showsAQuestion() throws Exception {
         bot.take(List.of(
                 TestEvents.asks(TestEvents.file("north/may.csv")), TestEvents.asks(TestEvents.file("south/may.csv"))));
         pages.put("questions", "/questions");

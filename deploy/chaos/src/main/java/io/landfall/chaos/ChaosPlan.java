@@ -3,6 +3,7 @@ package io.landfall.chaos;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
@@ -68,12 +69,11 @@ record ChaosPlan(long seed, List<PlannedFile> files, List<Kill> kills, int savep
         List<PlannedFile> planned = new ArrayList<>();
         List<Integer> sizes = sizes(random, files, rows);
         Dialect[] dialects = Dialect.values();
+        List<Mess> messes = List.copyOf(EnumSet.complementOf(EnumSet.of(Mess.NONE)));
         for (int i = 0; i < files; i++) {
             Dialect dialect = dialects[i < dialects.length ? i : random.nextInt(dialects.length)];
             // After one file of each dialect, every third file is messy, each kind in turn.
-            Mess mess = i < dialects.length || i % 3 != 1
-                    ? Mess.NONE
-                    : Mess.values()[1 + i / 3 % (Mess.values().length - 1)];
+            Mess mess = i < dialects.length || i % 3 != 1 ? Mess.NONE : messes.get(i / 3 % messes.size());
             planned.add(new PlannedFile(
                     i + 1, mess == Mess.NONE ? dialect : Dialect.COMMA, sizes.get(i), random.nextLong(), mess));
         }
