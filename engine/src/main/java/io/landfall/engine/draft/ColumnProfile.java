@@ -2,6 +2,7 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.engine.layout.CellKind;
+import io.landfall.engine.layout.HeaderKey;
 import io.landfall.engine.layout.NumberEvidence;
 import io.landfall.engine.layout.TimeEvidence;
 import io.landfall.engine.value.SpelledValue;
@@ -103,7 +104,7 @@ final class ColumnProfile {
                 && (seen > examined
                         || keys.add(text.chars().asLongStream().reduce(0, (hash, c) -> (hash ^ c) * 0x100000001B3L)));
         if (words.size() <= MOST_CHOICES) {
-            words.add(text);
+            words.add(HeaderKey.tidy(text));
         }
         Optional<WrittenNumber> number = WrittenNumber.of(text);
         number.ifPresent(found -> addNumber(found, text));

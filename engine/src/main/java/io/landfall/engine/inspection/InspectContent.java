@@ -14,16 +14,27 @@ import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.DateTimeException;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads a landed file of any format, and says what it is made of. It tries the cheapest way first: head and tail of a large
  * text, then what the contract declares, then the search for a layout.
  */
 public final class InspectContent {
+    /** Reason for a file that shows a defect of Landfall. */
+    public static final String DEFECT = "defect";
+
+    private static final Logger LOG = LoggerFactory.getLogger(InspectContent.class);
+
     /** A shorter compressed file is rarely a large text. */
     private static final long LARGE_PACKED_BYTES = ScanInPassing.LARGE_BYTES / 16;
 
@@ -70,6 +81,19 @@ public final class InspectContent {
             Optional<Inspection> large = sampled(original, container, data);
             return zip.around(
                     large.isPresent() ? large.get() : whole(original, container, data, new Decisions(answers, asker)));
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        } catch (IllegalArgumentException
+                | IndexOutOfBoundsException
+                | NoSuchElementException
+                | ArithmeticException
+                | DateTimeException e) {
+            // The same bytes would fail again after each restart, and hold up all other files.
+            LOG.error("the search for a layout failed in dataset {}", contract.dataset(), e);
+            UnreadableFileException refusal = new UnreadableFileException(
+                    DEFECT, Message.of("reading.defect").with("error", e));
+            refusal.initCause(e);
+            throw refusal;
         }
     }
 

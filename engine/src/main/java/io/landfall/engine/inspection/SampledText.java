@@ -47,7 +47,7 @@ import java.util.Set;
 
 /**
  * Finds the layout of a large text from its head and tail, and its ranges, in one pass. It gives up wherever those two
- * don't settle everything; the whole file is examined then, which also finds the right words for a refusal.
+ * don't settle everything; the whole file is examined then, which also reports whatever went wrong.
  */
 final class SampledText {
     /** The head is one block, and the tail one to two. */
@@ -109,7 +109,7 @@ final class SampledText {
                             copy.put(block, 0, length), position, scanner.recordStart(), scanner.recordLine()));
                 }
             }
-        } catch (UnreadableFileException e) {
+        } catch (UnreadableFileException | RuntimeException e) {
             begun = Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException("only memory is read", e);
@@ -168,7 +168,7 @@ final class SampledText {
     Optional<Inspection> finish(Container.Entry entry, boolean seekable) {
         try {
             return begun.isPresent() ? finish(begun.get(), entry, seekable) : Optional.empty();
-        } catch (UnreadableFileException e) {
+        } catch (UnreadableFileException | RuntimeException e) {
             return Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException("only memory is read", e);

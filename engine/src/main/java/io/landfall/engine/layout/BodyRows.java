@@ -22,6 +22,8 @@ final class BodyRows {
     /** More loose lines in a row are data. */
     private static final int MAX_PENDING = 200;
 
+    private static final int MAX_REMARK_LENGTH = 10_000;
+
     private final Frame frame;
     private final RowShape shape;
     private final Totals totals;
@@ -171,7 +173,11 @@ final class BodyRows {
         return afterRule || afterTotal || isGap;
     }
 
-    private void loose(Row row) {
+    private void loose(Row row) throws UnreadableFileException {
+        if (row.length() > MAX_REMARK_LENGTH) {
+            data(row);
+            return;
+        }
         pending.add(new Loose(row, isApart(row)));
         afterRule = false;
     }

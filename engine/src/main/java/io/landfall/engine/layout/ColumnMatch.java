@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Settles what is left after the names are matched: renamed, added and missing columns. */
@@ -74,7 +75,24 @@ final class ColumnMatch {
                     .map(Column::source)
                     .toList());
         }
+        noteEqualHeaders();
         checkUnits();
+    }
+
+    private void noteEqualHeaders() {
+        Set<String> read = IntStream.range(0, columnOfField.length)
+                .filter(field -> columnOfField[field] >= 0
+                        && contract.columns().get(columnOfField[field]).position() == 0)
+                .mapToObj(frame.names()::get)
+                .collect(Collectors.toSet());
+        List<String> again = unknown().stream()
+                .map(frame.names()::get)
+                .filter(read::contains)
+                .distinct()
+                .toList();
+        if (!again.isEmpty()) {
+            decisions.note(Message.of("reading.equal-headers").with("headers", Decisions.listed(again)));
+        }
     }
 
     static UnreadableFileException otherTable(DatasetContract contract, List<String> found) {

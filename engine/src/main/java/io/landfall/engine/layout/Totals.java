@@ -6,6 +6,7 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Total;
 import io.landfall.contract.reading.Total.Verdict;
 import io.landfall.engine.value.TotalLabel;
+import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
@@ -155,7 +156,10 @@ final class Totals {
                             && check.digits() >= MIN_UNLABELLED_DIGITS - (identified == 0 && span > 2 ? 2 : 0)
                     : check.matches() > 0
                             && (lacksIdentity || (span > 1 && check.digits() > 1 && continuesGroup(row, field)));
-            if (check.verdict() == Verdict.AGREES && (isClaimed || isProven)) {
+            if (check.verdict() == Verdict.AGREES
+                    && (isClaimed
+                            || isProven
+                            || (field >= 0 && isMean(row.text(field), check, numbers, lacksIdentity)))) {
                 if (others > 0 && identified == others && decisions.neverWaits()) {
                     return noteKept(row);
                 }
@@ -164,6 +168,14 @@ final class Totals {
             }
         }
         return isClaimed ? settle(row, nearest(numbers)) : isSure && !decisions.neverWaits() && noteKept(row);
+    }
+
+    /** "Average" is also a grade, and a small number is the mean by chance. */
+    private static boolean isMean(
+            String label, TotalCheck check, SortedMap<Integer, String> numbers, boolean lacksIdentity) {
+        return check.means() == numbers.size()
+                && Vocabulary.starts(Vocabulary.Meaning.MEAN, label)
+                && (lacksIdentity || String.join("", numbers.values()).length() >= MIN_UNLABELLED_DIGITS);
     }
 
     private boolean takeUnchecked(Row row, boolean isClaimed) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public enum TotalLabel {
     /** Not at all. */
     NONE,
-    /** It starts or ends with such a word, as "North total" and "Total Energy Ltd" do. */
+    /** It starts or ends with such a word, as "North total" and "Total Energy Ltd" do; or names a mean. */
     POSSIBLE,
     /** It is such a word, or starts with one that no name starts with. */
     SURE;
@@ -18,7 +18,7 @@ public enum TotalLabel {
     private static final int MAX_LENGTH = 120;
 
     /** The first words of all labels. */
-    private static final Set<String> FIRST_WORDS = Stream.of(Meaning.TOTAL, Meaning.SURE_TOTAL)
+    private static final Set<String> FIRST_WORDS = Stream.of(Meaning.TOTAL, Meaning.SURE_TOTAL, Meaning.MEAN)
             .flatMap(meaning -> Vocabulary.of(meaning).stream())
             .map(label -> label.split("[ -]", -1)[0])
             .collect(Collectors.toUnmodifiableSet());
@@ -42,6 +42,7 @@ public enum TotalLabel {
             return SURE;
         }
         return Vocabulary.is(Meaning.TOTAL, first)
+                        || Vocabulary.is(Meaning.MEAN, first)
                         || Vocabulary.is(Meaning.TOTAL, last)
                         || Vocabulary.is(Meaning.SURE_TOTAL, last)
                 ? POSSIBLE

@@ -33,6 +33,7 @@ public final class Vocabulary {
     public enum Meaning {
         TOTAL,
         SURE_TOTAL,
+        MEAN,
         BALANCE,
         FOOTNOTE,
         MISSING,

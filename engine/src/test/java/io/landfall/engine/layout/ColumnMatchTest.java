@@ -90,4 +90,11 @@ class ColumnMatchTest {
         assertThat(Reading.question(ASK, HEADER + BODY.replace('.', ',')).kind())
                 .isEqualTo(Question.Kind.UNNAMED_FIELD);
     }
+
+    @Test
+    void notesAHeaderThatComesTwice() throws IOException {
+        assertThat(Reading.of(RELEASE_1, "Day,Shop,Pieces,Amount,Amount\n2025-03-01,a,1,2,3\n")
+                        .notes())
+                .anyMatch(note -> note.contains("more often"));
+    }
 }

@@ -1,11 +1,13 @@
 package io.landfall.engine.layout;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.engine.inspection.InspectContent;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Any bytes are stored with balanced rows, wait with a question, or are refused; and any draft is a valid contract. */
 public final class LayoutFuzz {
@@ -36,7 +38,7 @@ public final class LayoutFuzz {
         } catch (UnreadableFileException e) {
             int choices =
                     e.question().map(question -> question.choices().size()).orElse(2);
-            if (e.reason().equals(UnreadableFileException.ALTERED)
+            if (Set.of(UnreadableFileException.ALTERED, InspectContent.DEFECT).contains(e.reason())
                     || e.explanation().isBlank()
                     || choices < 2
                     || choices > 3) {

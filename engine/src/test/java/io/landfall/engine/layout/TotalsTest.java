@@ -75,4 +75,13 @@ class TotalsTest {
         assertThat(reading.rows()).isEqualTo(ROWS);
         assertThat(reading.rejected()).isOne();
     }
+
+    @Test
+    void aGradeCalledAverageIsData() throws IOException {
+        String text = "Grade,Points\nGood,5\nPoor,1\nAverage,3\nGood,4\nAverage,2\n";
+        Reading reading = Reading.of(
+                Reading.draft(Reading.file("a.csv", Reading.utf8(text))).contract(), text);
+        assertThat(reading.rows()).hasSize(5);
+        assertThat(reading.notes()).isEmpty();
+    }
 }

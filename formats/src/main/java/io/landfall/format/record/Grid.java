@@ -15,13 +15,13 @@ public interface Grid {
     /** Passes on the records in order. Empty lines are no records. */
     void read(Taker taker) throws IOException;
 
-    /** The first rows, within limits of rows and cells. */
+    /** The first rows, within limits of rows and cells. A hundred characters count as one more cell. */
     default List<Row> first(int maxRows, int maxCells) throws IOException {
         List<Row> rows = new ArrayList<>();
         long[] cells = {0};
         read(row -> {
             rows.add(row);
-            cells[0] += row.size();
+            cells[0] += row.size() + row.length() / 100;
             return rows.size() < maxRows && cells[0] < maxCells;
         });
         return rows;

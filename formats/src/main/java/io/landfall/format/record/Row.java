@@ -25,6 +25,11 @@ public record Row(long line, List<String> cells, boolean misquoted, boolean ende
         return field < cells.size() ? trimmed(cells.get(field)) : "";
     }
 
+    /** The number of characters in all cells. */
+    public long length() {
+        return cells.stream().mapToLong(String::length).sum();
+    }
+
     /** The number of cells that are not blank. */
     public int filled() {
         int filled = 0;
