@@ -16,6 +16,7 @@ import io.landfall.engine.value.WrittenNumber;
 import io.landfall.engine.value.WrittenTime;
 import io.landfall.format.record.Row;
 import java.nio.charset.Charset;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -105,7 +106,9 @@ public final class RowScreen {
                 return false;
             }
         }
-        return !hasJoinedRows(batch) && firstSparse(batch, typed) < 0 && firstOddText(batch, typed, false) < 0;
+        return !hasJoinedRows(batch)
+                && firstSparse(batch, typed) < 0
+                && firstOddText(batch, typed, false, all(typed)) < 0;
     }
 
     /** The first line that may be stored wrongly, or is rejected only for want of a layout. */
@@ -116,10 +119,7 @@ public final class RowScreen {
             }
         }
         // Where a row has several identifying cells, a total lacks some.
-        boolean mayHaveTotal = identifying.length <= 2
-                || IntStream.of(identifying)
-                        .anyMatch(column -> typed.column(column).hasMissing());
-        int row = mayHaveTotal ? firstOddText(batch, typed, true) : -1;
+        int row = firstOddText(batch, typed, true, identifying.length <= 2 ? all(typed) : incomplete(typed));
         return row < 0
                 ? Optional.empty()
                 : Optional.of(new Findings.Doubt(
@@ -226,17 +226,39 @@ public final class RowScreen {
         return -1;
     }
 
-    private int firstOddText(SliceBatch batch, TypedBatch typed, boolean onlyTotals) {
+    private static int[] all(TypedBatch typed) {
+        return Arrays.copyOf(typed.selection(), typed.selected());
+    }
+
+    /** The stored rows that lack half of what identifies them beside a label, as a total must. */
+    private int[] incomplete(TypedBatch typed) {
+        int[] gaps = IntStream.of(identifying)
+                .filter(column -> typed.column(column).hasMissing())
+                .toArray();
+        int needed = identifying.length / 2;
+        int[] rows = gaps.length < needed ? new int[0] : all(typed);
+        int count = 0;
+        for (int row : rows) {
+            int missing = 0;
+            for (int column : gaps) {
+                missing += typed.column(column).isMissing(row) ? 1 : 0;
+            }
+            if (missing >= needed) {
+                rows[count++] = row;
+            }
+        }
+        return Arrays.copyOf(rows, count);
+    }
+
+    private int firstOddText(SliceBatch batch, TypedBatch typed, boolean onlyTotals, int[] rows) {
         byte[] data = batch.data();
-        int[] rows = typed.selection();
         for (int column : texts) {
             long[] slices = batch.slices(column);
             boolean[] missing = typed.column(column).missing();
             int headerLength = texts.length == columns.size()
                     ? columns.get(column).source().getBytes(charset).length
                     : -1;
-            for (int n = 0; n < typed.selected(); n++) {
-                int row = rows[n];
+            for (int row : rows) {
                 int start = SliceBatch.start(slices[row]);
                 int length = SliceBatch.length(slices[row]);
                 if (!missing[row]

@@ -9,7 +9,7 @@ public final class ChannelStream extends InputStream {
     private static final int BUFFER = 64 << 10;
 
     private final SourceChannel channel;
-    private final byte[] buffer = new byte[BUFFER];
+    private final byte[] buffer;
     private long left;
     private int position;
     private int limit;
@@ -18,6 +18,7 @@ public final class ChannelStream extends InputStream {
     public ChannelStream(SourceChannel channel, long position, long length) throws IOException {
         this.channel = channel;
         this.left = length;
+        this.buffer = new byte[(int) Math.max(1, Math.min(BUFFER, Math.min(length, channel.size() - position)))];
         channel.position(position);
     }
 
@@ -34,7 +35,7 @@ public final class ChannelStream extends InputStream {
         if (length == 0) {
             return 0;
         }
-        if (position == limit && length >= BUFFER) {
+        if (position == limit && length >= buffer.length) {
             return direct(target, offset, length);
         }
         if (position == limit && !fill()) {
@@ -54,7 +55,7 @@ public final class ChannelStream extends InputStream {
 
     private boolean fill() throws IOException {
         position = 0;
-        limit = Math.max(0, direct(buffer, 0, BUFFER));
+        limit = Math.max(0, direct(buffer, 0, buffer.length));
         return limit > 0;
     }
 
