@@ -79,6 +79,8 @@
     <flyway.version>13.12.0</flyway.version>
     <postgresql.version>42.7.13</postgresql.version>
     <fastexcel.version>0.19.0</fastexcel.version>
+    <jsoup.version>1.22.2</jsoup.version>
+    <sods.version>1.6.8</sods.version>
     <poi.version>5.5.1</poi.version>
     <pdfbox.version>3.0.3</pdfbox.version>
     <jmh.version>1.37</jmh.version>
@@ -440,6 +442,21 @@
         <groupId>org.dhatim</groupId>
         <artifactId>fastexcel</artifactId>
         <version>${fastexcel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jsoup</groupId>
+        <artifactId>jsoup</artifactId>
+        <version>${jsoup.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.miachm.sods</groupId>
+        <artifactId>SODS</artifactId>
+        <version>${sods.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.poi</groupId>
+        <artifactId>poi</artifactId>
+        <version>${poi.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.poi</groupId>

@@ -9,15 +9,22 @@ import io.landfall.contract.reading.Table;
 import io.landfall.format.avro.AvroFormat;
 import io.landfall.format.container.Container;
 import io.landfall.format.csv.CsvFormat;
+import io.landfall.format.dbf.DbfFormat;
+import io.landfall.format.html.HtmlFormat;
 import io.landfall.format.json.JsonArrayFormat;
 import io.landfall.format.json.JsonLinesFormat;
+import io.landfall.format.ods.OdsFormat;
 import io.landfall.format.parquet.ParquetFormat;
 import io.landfall.format.record.Format;
 import io.landfall.format.record.RecordReader;
+import io.landfall.format.sheet.Book;
+import io.landfall.format.sheet.BookFormat;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.format.xls.XlsFormat;
 import io.landfall.format.xlsx.XlsxFormat;
+import io.landfall.format.xml.XmlFormat;
+import io.landfall.format.xmlss.XmlSpreadsheetFormat;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -26,30 +33,25 @@ import java.util.Optional;
 
 /** The list of all formats. */
 public final class Formats {
-    /** How many bytes show the format. */
-    public static final int HEAD = 512;
 
     /** In the order in which they are asked whether they recognise a content. */
     private static final List<Format> ALL = List.of(
             new XlsxFormat(),
+            new XlsFormat(),
+            new OdsFormat(),
             new ParquetFormat(),
             new AvroFormat(),
+            new DbfFormat(),
+            new XmlSpreadsheetFormat(),
+            new HtmlFormat(),
+            new XmlFormat(),
             new JsonArrayFormat(),
             new JsonLinesFormat(),
             new CsvFormat());
 
     /** What people take for tables, by how it begins. */
-    private static final Map<String, Message> NO_TABLES = Map.of(
-            "<?xml",
-            Message.text("XML"),
-            "<!doctype",
-            Message.of("draft.web-page"),
-            "<html",
-            Message.of("draft.web-page"),
-            "%pdf",
-            Message.of("draft.pdf"),
-            "{\\rtf",
-            Message.of("draft.rich-text"));
+    private static final Map<String, Message> NO_TABLES =
+            Map.of("%pdf", Message.of("draft.pdf"), "{\\rtf", Message.of("draft.rich-text"));
 
     private Formats() {}
 
@@ -64,25 +66,31 @@ public final class Formats {
      * @throws UnreadableFileException if it is a known kind of document that is no table
      */
     public static FileFormat recognise(Container container, int entry) throws IOException {
-        String head = container.isOffice() ? "" : head(container, entry);
-        String text = Format.printable(head).toLowerCase(Locale.ROOT);
+        String text = Format.printable(new String(container.head(entry), StandardCharsets.ISO_8859_1))
+                .toLowerCase(Locale.ROOT);
         for (Map.Entry<String, Message> other : NO_TABLES.entrySet()) {
             if (text.startsWith(other.getKey())) {
                 throw new UnreadableFileException(
                         "no-table", Message.of("draft.no-table").with("kind", other.getValue()));
             }
         }
+        return of(container, entry);
+    }
+
+    /** The same, with delimited text for whatever is of no format. */
+    public static FileFormat of(Container container, int entry) throws IOException {
+        Container.Document document = container.document(entry);
+        String head = new String(container.head(entry), StandardCharsets.ISO_8859_1);
         return ALL.stream()
-                .filter(format -> format.recognises(container, head))
+                .filter(format -> format.recognises(document, head))
                 .findFirst()
                 .orElseThrow()
                 .id();
     }
 
-    private static String head(Container container, int entry) throws IOException {
-        try (InputStream in = container.open(entry)) {
-            return new String(in.readNBytes(HEAD), StandardCharsets.ISO_8859_1);
-        }
+    /** Decodes an entry whose format has sheets; see {@link BookFormat#book}. */
+    public static Book book(FileFormat format, Container container, int entry) throws IOException {
+        return ((BookFormat) of(format)).book(container, entry);
     }
 
     /**
@@ -101,7 +109,7 @@ public final class Formats {
                         Syntax.ofRecords(contract.place().orElse("")));
     }
 
-    /** Opens an entry by its layout. */
+    /** Opens an entry with named fields by its layout. */
     public static RecordReader open(DatasetContract contract, Container container, FileFormat format, Table table)
             throws IOException {
         List<Column> columns = contract.columns().stream()

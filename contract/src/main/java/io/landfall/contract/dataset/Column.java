@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param position number of the field in the file, from 1; 0 if the column is found by name
  * @param minimumFrom companion parameter that holds the smallest permitted number
  * @param maximumFrom companion parameter that holds the largest permitted number
- * @param fromName regular expression whose group is the value in the file's name; the same in all of its rows
+ * @param fromName regular expression whose group is the value in the file's name, or in the sheet's if {@link ReadingRules#fromSheet} says so
  */
 public record Column(
         String name,

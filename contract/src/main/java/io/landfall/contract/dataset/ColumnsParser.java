@@ -22,6 +22,7 @@ final class ColumnsParser {
             ReadingRulesParser.NULL_WORDS,
             ReadingRulesParser.PERCENT,
             FROM_NAME,
+            ReadingRulesParser.FROM_SHEET,
             ColumnPositionsParser.POSITION,
             CompanionLimitsParser.MINIMUM_FROM,
             CompanionLimitsParser.MAXIMUM_FROM,
@@ -90,7 +91,7 @@ final class ColumnsParser {
         Presence presence = presence(properties.value(PRESENCE), rules.required());
         Optional<String> minimumFrom = limits.from(properties, CompanionLimitsParser.MINIMUM_FROM, type);
         Optional<String> maximumFrom = limits.from(properties, CompanionLimitsParser.MAXIMUM_FROM, type);
-        Optional<String> fromName = fromName(properties.value(FROM_NAME));
+        Optional<String> fromName = fromName(properties);
         if (name.isEmpty()) {
             return Optional.empty();
         }
@@ -130,6 +131,18 @@ final class ColumnsParser {
                     "the header " + MessageExcerpt.quoted(source) + " is read by properties[" + sameSource
                             + "] too; distinguish them by " + ColumnPositionsParser.POSITION);
         }
+    }
+
+    private Optional<String> fromName(CustomProperties properties) {
+        JsonPointer sheet = properties.value(ReadingRulesParser.FROM_SHEET);
+        Optional<String> ofFile = fromName(properties.value(FROM_NAME));
+        if (document.at(sheet).isMissingNode()) {
+            return ofFile;
+        }
+        if (ofFile.isPresent()) {
+            problems.value(sheet, "contradicts " + FROM_NAME + "; leave one of them out");
+        }
+        return document.at(sheet).isBoolean() ? Optional.of("(.*)") : fromName(sheet);
     }
 
     private Optional<String> fromName(JsonPointer place) {

@@ -24,7 +24,7 @@ final class ContractParser {
 
     private static final Set<String> PROPERTIES = Stream.of(
                     Set.of(FORMAT, SHEET, ROWS, CSV, PREPROCESS, REPORT, ContractSqlParser.READS),
-                    Set.of(ReadingRulesParser.READING, ReadingRulesParser.OPEN),
+                    Set.of(ReadingRulesParser.READING, ReadingRulesParser.OPEN, ReadingRulesParser.UNPIVOT),
                     ArrivalRulesParser.PROPERTIES,
                     FileRulesParser.PROPERTIES)
             .flatMap(Set::stream)
@@ -57,6 +57,7 @@ final class ContractParser {
                 document, problems, properties, arrival.source().isPresent());
         List<Column> columns = ColumnsParser.read(
                 document, problems, format, csv.header().present(), companions.parameters(), reading);
+        reading.unpivot(properties.value(ReadingRulesParser.UNPIVOT), columns, format);
         FileRules fileRules = FileRulesParser.read(document, problems, properties);
         Set<String> names = columnNames(document);
         Map<String, ColumnType> types = types(columns);
@@ -110,7 +111,7 @@ final class ContractParser {
     private static Optional<String> sheet(
             ContractDocument document, ContractProblems problems, JsonPointer place, FileFormat format) {
         Optional<String> sheet = document.scalar(place);
-        if (sheet.isPresent() && format != FileFormat.XLSX) {
+        if (sheet.isPresent() && !format.hasSheets()) {
             problems.value(place, "is supported for landfall.format: xlsx only; leave it out");
         }
         if (document.text(place).filter(text -> text.matches("\\d+")).isPresent()) {
@@ -130,7 +131,7 @@ final class ContractParser {
         boolean isLines = format == FileFormat.JSON_LINES
                 && !array.orElse("").startsWith("*")
                 && !array.orElse("").contains(".*");
-        if (array.isPresent() && format != FileFormat.JSON_ARRAY && !isLines) {
+        if (array.isPresent() && format != FileFormat.JSON_ARRAY && format != FileFormat.XML && !isLines) {
             problems.value(
                     place,
                     "is supported for landfall.format: json-array, and an array in each line also for json-lines; leave"

@@ -72,7 +72,7 @@ final class CsvDialectParser {
 
     /** Whether files of a format can have a header. */
     static boolean hasHeader(FileFormat format) {
-        return format == FileFormat.CSV || format == FileFormat.XLSX;
+        return format == FileFormat.CSV || format.hasSheets();
     }
 
     private List<String> texts(String key, String charset) {

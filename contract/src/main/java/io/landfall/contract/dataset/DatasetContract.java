@@ -144,4 +144,9 @@ public record DatasetContract(
                 report,
                 reading);
     }
+
+    /** The index of the column with a name. */
+    public int indexOf(String column) {
+        return columns.stream().map(Column::name).toList().indexOf(column);
+    }
 }

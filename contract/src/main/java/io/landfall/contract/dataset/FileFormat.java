@@ -14,8 +14,20 @@ public enum FileFormat {
     PARQUET("Parquet", "parquet", false),
     /** Apache Avro object container. */
     AVRO("Avro", "avro", false),
-    /** One sheet of an Office Open XML workbook. */
-    XLSX("XLSX", "xlsx", false);
+    /** An Office Open XML workbook. */
+    XLSX("XLSX", "xlsx", false),
+    /** A workbook of Excel 97 to 2003. */
+    XLS("XLS", "xls", false),
+    /** An OpenDocument spreadsheet. */
+    ODS("ODS", "ods", false),
+    /** The tables of a web page. */
+    HTML("HTML", "html", true),
+    /** Excel's XML Spreadsheet 2003. */
+    XML_SPREADSHEET("XML Spreadsheet", "xml", true),
+    /** A table of dBase or FoxPro. */
+    DBF("DBF", "dbf", false),
+    /** An XML document with an element for each row. */
+    XML("XML", "xml", true);
 
     private final String title;
     private final String ending;
@@ -25,6 +37,11 @@ public enum FileFormat {
         this.title = title;
         this.ending = ending;
         this.text = text;
+    }
+
+    /** Whether its files are workbooks. */
+    public boolean hasSheets() {
+        return this == XLSX || this == XLS || this == ODS || this == HTML || this == XML_SPREADSHEET;
     }
 
     /** Its name for people. */

@@ -2,6 +2,7 @@ package io.landfall.contract.dataset;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * How far a file may differ from what its contract declares.
@@ -10,15 +11,20 @@ import java.util.Map;
  * @param aliases other headers, by the name of the column ({@code landfall.aliases})
  * @param nullWords words for a missing value, by the name of the column ({@code landfall.nullWords})
  * @param percents scales, by the name of the column ({@code landfall.percent})
+ * @param fromSheet the columns whose value is in the name of the sheet ({@code landfall.fromSheet})
+ * @param unpivot how a cross table becomes rows ({@code landfall.unpivot})
  */
 public record ReadingRules(
         Mode mode,
         List<String> open,
         Map<String, List<String>> aliases,
         Map<String, List<String>> nullWords,
-        Map<String, Percent> percents) {
+        Map<String, Percent> percents,
+        List<String> fromSheet,
+        Optional<Unpivot> unpivot) {
     /** Only what is declared. */
-    public static final ReadingRules STRICT = new ReadingRules(Mode.STRICT, List.of(), Map.of(), Map.of(), Map.of());
+    public static final ReadingRules STRICT =
+            new ReadingRules(Mode.STRICT, List.of(), Map.of(), Map.of(), Map.of(), List.of(), Optional.empty());
 
     /** Copies the collections. */
     public ReadingRules {
@@ -26,6 +32,23 @@ public record ReadingRules(
         aliases = Map.copyOf(aliases);
         nullWords = Map.copyOf(nullWords);
         percents = Map.copyOf(percents);
+        fromSheet = List.copyOf(fromSheet);
+    }
+
+    /**
+     * Each field whose header is a period gives a row of its own.
+     *
+     * @param period the name of the column that takes the header
+     * @param value the name of the column that takes the cell
+     */
+    public record Unpivot(String period, String value) {}
+
+    /** Whether a column has a field of its own in the files. */
+    public boolean hasField(Column column) {
+        return column.fromName().isEmpty()
+                && unpivot.filter(cross -> cross.period().equals(column.name())
+                                || cross.value().equals(column.name()))
+                        .isEmpty();
     }
 
     /** The values of {@code landfall.reading}. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Parses {@code landfall.reading} and the properties that go with it. */
 final class ReadingRulesParser {
@@ -15,6 +16,8 @@ final class ReadingRulesParser {
     static final String ALIASES = "landfall.aliases";
     static final String NULL_WORDS = "landfall.nullWords";
     static final String PERCENT = "landfall.percent";
+    static final String FROM_SHEET = "landfall.fromSheet";
+    static final String UNPIVOT = "landfall.unpivot";
 
     private final ContractDocument document;
     private final ContractProblems problems;
@@ -24,6 +27,8 @@ final class ReadingRulesParser {
     private final Map<String, List<String>> nullWords = new HashMap<>();
     private final Map<String, Percent> percents = new HashMap<>();
     private final Map<String, String> owners = new HashMap<>();
+    private final List<String> fromSheet = new ArrayList<>();
+    private Optional<ReadingRules.Unpivot> unpivot = Optional.empty();
 
     /** Rows from APIs and topics are strict by default, since no person writes them. */
     ReadingRulesParser(
@@ -36,11 +41,14 @@ final class ReadingRulesParser {
 
     /** Parses the properties of a column. */
     void add(Column column, CustomProperties properties) {
-        for (String property : List.of(ALIASES, PERCENT)) {
+        for (String property : List.of(ALIASES, PERCENT, FROM_SHEET)) {
             if (mode == Mode.STRICT && !document.at(properties.value(property)).isMissingNode()) {
                 problems.value(
                         properties.value(property), "has no effect on strict reading; set " + READING + " to ask");
             }
+        }
+        if (!document.at(properties.value(FROM_SHEET)).isMissingNode()) {
+            fromSheet.add(column.name());
         }
         List<String> names = texts(properties.value(ALIASES));
         for (String name : names) {
@@ -63,8 +71,29 @@ final class ReadingRulesParser {
         }
     }
 
+    /** Parses {@code landfall.unpivot}. */
+    void unpivot(JsonPointer place, List<Column> columns, FileFormat format) {
+        if (!document.at(place).isObject()) {
+            return;
+        }
+        String period = document.at(place).path("period").asText();
+        String value = document.at(place).path("value").asText();
+        if (mode != Mode.ASK || !CsvDialectParser.hasHeader(format)) {
+            problems.value(place, "is for delimited text and workbooks, and needs " + READING + ": ask");
+        } else if (columns.stream()
+                        .filter(column ->
+                                (column.name().equals(period) || column.name().equals(value))
+                                        && column.fromName().isEmpty()
+                                        && column.position() == 0)
+                        .count()
+                != 2) {
+            problems.value(place, "must name two columns of the schema that have no position and no value from a name");
+        }
+        unpivot = Optional.of(new ReadingRules.Unpivot(period, value));
+    }
+
     ReadingRules rules() {
-        return new ReadingRules(mode, open, aliases, nullWords, percents);
+        return new ReadingRules(mode, open, aliases, nullWords, percents, fromSheet, unpivot);
     }
 
     private List<String> texts(JsonPointer place) {

@@ -11,11 +11,12 @@ import java.util.stream.IntStream;
  * Which field of a record is which column.
  *
  * @param count fields of a complete record
- * @param columns of text: for each field the index of the contract's column, or -1; empty if the order is the contract's
+ * @param columns of text and sheets: for each field the index of the contract's column, or -1; empty if the order is the contract's
  * @param sources of records: the file's name for each column that it names otherwise than declared
  * @param omissible how many fields a record may leave out at its end
  * @param cutLine a short last line that is rejected all the same, or 0
  * @param trailing whether records may have further fields that are blank
+ * @param periods of a cross table: the period of each field that fills the column of values, in their order
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record Fields(
@@ -24,11 +25,34 @@ public record Fields(
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> sources,
         int omissible,
         long cutLine,
-        boolean trailing) {
+        boolean trailing,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> periods) {
     /** Copies the collections. */
     public Fields {
         columns = List.copyOf(columns);
         sources = Map.copyOf(sources);
+        periods = List.copyOf(periods);
+    }
+
+    /** Of a table that is no cross table. */
+    public Fields(
+            int count,
+            List<Integer> columns,
+            Map<String, String> sources,
+            int omissible,
+            long cutLine,
+            boolean trailing) {
+        this(count, columns, sources, omissible, cutLine, trailing, List.of());
+    }
+
+    /** The same fields in a cross table. */
+    public Fields withPeriods(List<String> found) {
+        return new Fields(count, columns, sources, omissible, cutLine, trailing, found);
+    }
+
+    /** How many rows a record gives. */
+    public int rowsPerRecord() {
+        return Math.max(1, periods.size());
     }
 
     /** Fields that every record has. */

@@ -40,7 +40,8 @@ public record Question(Kind kind, String subject, String scope, Message text, Li
         TOTAL,
         SECOND_TABLE,
         LIST,
-        UNSEEN_ROWS;
+        UNSEEN_ROWS,
+        SHEET;
 
         /** Whether an answer can hold for later files. */
         public boolean canLast() {

@@ -45,7 +45,9 @@ public record Spelling(
         /** {@code 12 %} is 0.12. */
         PERCENT_FRACTION,
         /** Dates are numbers of days, as spreadsheets count them. */
-        SERIAL_DATES
+        SERIAL_DATES,
+        /** The format begins with ISO 8601, in which the date cells of a sheet are passed on. */
+        ISO_CELLS
     }
 
     /** A spelling that needs no decision on numbers and dates. */

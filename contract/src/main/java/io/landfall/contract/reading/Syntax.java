@@ -11,9 +11,9 @@ import java.util.List;
  * How the bytes of a table become cells.
  *
  * @param signs of text: the delimiter, then the quote and the escape character if there are any; of JSON lines: the line end, if
- *     it has no line feed
+ *     it has no line feed; of DBF: the charset
  * @param cuts of aligned text: the character at which each field after the first begins, from 0
- * @param place of JSON: the path to the rows; empty for the top
+ * @param place of JSON and XML: the path to the rows, empty for the top; of a workbook: the name of the sheet
  * @param names of JSON: the name for the keys, or the names for the values of each array
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -50,7 +50,9 @@ public record Syntax(
         /** A JSON array for each row. */
         ARRAYS,
         /** Likewise, and the first array has the names. */
-        HEADED_ARRAYS
+        HEADED_ARRAYS,
+        /** The cells of a sheet. */
+        SHEET
     }
 
     /** A syntax of text. */
@@ -73,6 +75,11 @@ public record Syntax(
         String signs = "" + dialect.delimiter() + dialect.quote() + dialect.escape();
         int end = dialect.escape() != CsvDialect.NONE ? 3 : dialect.quote() != CsvDialect.NONE ? 2 : 1;
         return ofText(Kind.DELIMITED, signs.substring(0, end));
+    }
+
+    /** The name of the sheet; empty for other tables. */
+    public String sheet() {
+        return kind == Kind.SHEET ? place : "";
     }
 
     /** The delimiter, or {@link CsvDialect#NONE}. */
@@ -107,6 +114,8 @@ public record Syntax(
             case ALIGNED, SPACES -> Message.of("layout.spaces");
             case RECORDS ->
                 place.isEmpty() ? Message.NONE : Message.of("layout.place").with("place", place);
+            case SHEET ->
+                place.isEmpty() ? Message.NONE : Message.of("layout.sheet").with("sheet", place);
             case KEYED, KEYED_COLUMNS -> Message.of("layout.keyed");
             case ARRAYS, HEADED_ARRAYS -> Message.of("layout.arrays");
         };

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The layout of one entry of a file.
+ * The layout of one entry of a file, or of one sheet.
  *
  * @param entry its number in the container, from 0
  * @param spellings by the names of the columns whose values are not all written as declared
@@ -45,6 +45,11 @@ public record Table(
     /** The same table in a charset of its own. */
     public Table in(String own) {
         return new Table(entry, syntax, lines, fields, spellings, total, sampled, own);
+    }
+
+    /** The same table with other fields. */
+    public Table withFields(Fields others) {
+        return new Table(entry, syntax, lines, others, spellings, total, sampled, charset);
     }
 
     /** The same table after its total was checked. */

@@ -14,7 +14,7 @@ import java.util.Map;
  * How one file writes its table. It is found when the file lands and never changes, so that every later reading gives the
  * same rows. A file without a layout is read as its contract declares.
  *
- * @param tables one for each entry of the file that has rows, in order
+ * @param tables one for each entry of the file or sheet that has rows, in order
  * @param answers the answers that it depends on, by {@link Question#id()}
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -43,9 +43,9 @@ public record TableLayout(
     public Message inWords() {
         List<Message> words = new ArrayList<>();
         Table first = tables.get(0);
-        if (format == FileFormat.CSV) {
-            words.add(Message.text(charset.replace("windows-", "Windows-")));
-            words.add(first.syntax().inWords());
+        words.add(Message.text(format == FileFormat.CSV ? charset.replace("windows-", "Windows-") : format.title()));
+        first.syntax().inWords().ifAny().ifPresent(words::add);
+        if (format == FileFormat.CSV || format.hasSheets()) {
             words.add(
                     first.lines().header() == 0
                             ? Message.of("layout.no-header")
@@ -55,12 +55,19 @@ public record TableLayout(
                                             .with("line", first.lines().header())
                                     : Message.of("layout.header")
                                             .with("line", first.lines().header()));
-        } else {
-            words.add(Message.text(format.title()));
-            first.syntax().inWords().ifAny().ifPresent(words::add);
         }
         first.total().map(Total::inWords).ifPresent(words::add);
-        if (tables.size() > 1) {
+        if (tables.size() > 1 && !first.syntax().sheet().isEmpty()) {
+            words.add(Message.of("layout.more-sheets")
+                    .with(
+                            "sheets",
+                            Phrases.first(
+                                    tables.stream()
+                                            .skip(1)
+                                            .map(table -> table.syntax().sheet())
+                                            .toList(),
+                                    12)));
+        } else if (tables.size() > 1) {
             words.add(Message.of("layout.tables").with("count", tables.size()));
         }
         return Phrases.first(words, words.size());

@@ -52,7 +52,7 @@ class ContractsPageTest {
         }
 
         assertThat(properties)
-                .hasSize(42)
+                .hasSize(44)
                 .allSatisfy(property -> assertThat(page).contains("`" + property + "`"));
     }
 

@@ -12,6 +12,9 @@ import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.LocalRows;
 import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.validation.RowTexts;
+import io.landfall.format.Formats;
+import io.landfall.format.container.Container;
+import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.Original;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -52,7 +55,7 @@ public record CarriedCorrections(Corrections corrections, List<Message> notes) {
      *
      * @param text of JSON, in which a line may have many records
      */
-    private record Place(int entry, long line, String text) {}
+    private record Place(int entry, String sheet, long line, String text) {}
 
     /** A record as one reading has it, without corrections. */
     private record Row(long number, Place place, Map<String, String> texts, RangeContext context) {
@@ -131,6 +134,24 @@ public record CarriedCorrections(Corrections corrections, List<Message> notes) {
                         || !EITHER_SIGN.matcher(text).find());
     }
 
+    /** The sheet that a reading without a layout takes of each entry. */
+    private static Map<Integer, String> declaredSheets(Reading reading, Original original) throws IOException {
+        DatasetContract contract = reading.contract();
+        Map<Integer, String> sheets = new HashMap<>();
+        if (reading.file().layout().isEmpty() && contract.format().hasSheets()) {
+            try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
+                for (LandedFile.Entry entry : reading.file().entries()) {
+                    sheets.put(
+                            entry.number(),
+                            Formats.book(contract.format(), container, entry.number())
+                                    .sheet(contract.place().orElse("1"))
+                                    .name());
+                }
+            }
+        }
+        return sheets;
+    }
+
     private static List<Row> rows(Reading reading, Original original, BiPredicate<Long, Place> wanted)
             throws IOException {
         boolean isJson = reading.file()
@@ -138,6 +159,7 @@ public record CarriedCorrections(Corrections corrections, List<Message> notes) {
                         .map(TableLayout::format)
                         .orElse(reading.contract().format())
                 == FileFormat.JSON_ARRAY;
+        Map<Integer, String> declaredSheets = declaredSheets(reading, original);
         List<Column> columns = reading.contract().columns();
         List<Row> rows = new ArrayList<>();
         LocalRows.read(reading.file(), reading.contract(), original, Corrections.NONE, batch -> {
@@ -147,7 +169,11 @@ public record CarriedCorrections(Corrections corrections, List<Message> notes) {
                     .get(batch.context().range().entry())
                     .number();
             for (int row = 0; row < batch.rows(); row++) {
-                Place place = new Place(entry, batch.line(row), isJson ? texts.record(batch, row) : "");
+                Place place = new Place(
+                        entry,
+                        declaredSheets.getOrDefault(entry, batch.context().sheet()),
+                        batch.line(row),
+                        isJson ? texts.record(batch, row) : "");
                 if (wanted.test(batch.firstRow() + row, place)) {
                     List<String> cells = texts.of(batch, row);
                     Map<String, String> byName = IntStream.range(0, cells.size())

@@ -14,6 +14,7 @@ import java.util.List;
  * @param remark what was seen, for people; empty if there is nothing to say
  * @param values what distinguishes them
  * @param nullWords words for a missing value
+ * @param unpivot its key in {@code landfall.unpivot}; empty if it has none
  */
 record ColumnDraft(
         String name,
@@ -24,7 +25,8 @@ record ColumnDraft(
         boolean required,
         String remark,
         Values values,
-        List<String> nullWords) {
+        List<String> nullWords,
+        String unpivot) {
 
     /** What is special about the values of a column. */
     enum Values {
@@ -37,7 +39,11 @@ record ColumnDraft(
         /** Numbers with a percent sign. */
         PERCENTS,
         /** A few texts, each of them often. */
-        CHOICES
+        CHOICES,
+        /** Cells that show a fraction as a percentage. */
+        FRACTIONS,
+        /** The name of the sheet. */
+        SHEET
     }
 
     /**

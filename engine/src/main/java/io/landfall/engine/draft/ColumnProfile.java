@@ -5,10 +5,12 @@ import io.landfall.engine.layout.CellKind;
 import io.landfall.engine.layout.HeaderKey;
 import io.landfall.engine.layout.NumberEvidence;
 import io.landfall.engine.layout.TimeEvidence;
+import io.landfall.engine.layout.TypedEvidence;
 import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.engine.value.WrittenTime;
+import io.landfall.format.record.CellType;
 import io.landfall.format.record.Row;
 import java.math.BigDecimal;
 import java.util.BitSet;
@@ -71,6 +73,17 @@ final class ColumnProfile {
     /** The lengths of the values that are only digits. */
     final BitSet lengths = new BitSet();
 
+    final TypedEvidence cells = new TypedEvidence();
+
+    /** The number of its field, from 1. */
+    int position;
+
+    /** Whether a workbook holds all values as texts on purpose. */
+    boolean isHeldAsText;
+
+    /** See {@link ColumnDraft#unpivot}. */
+    String unpivot = "";
+
     String decimal = "";
     DateOrder order = DateOrder.DMY;
 
@@ -90,7 +103,19 @@ final class ColumnProfile {
         this.examined = examined;
     }
 
+    void add(Row row, int field) {
+        CellType type = row.type(field);
+        cells.add(row, field, type);
+        if (!type.isFaulty()) {
+            add(row.text(field), type);
+        }
+    }
+
     void add(String cell) {
+        add(cell, CellType.UNKNOWN);
+    }
+
+    private void add(String cell, CellType type) {
         if (++seen > examined && seen % EVERY != 0 && (shapes.size() >= MAX_SHAPES || !shapes.add(shape(cell)))) {
             return;
         }
@@ -106,11 +131,15 @@ final class ColumnProfile {
         if (words.size() <= MOST_CHOICES) {
             words.add(HeaderKey.tidy(text));
         }
-        Optional<WrittenNumber> number = WrittenNumber.of(text);
-        number.ifPresent(found -> addNumber(found, text));
-        if (number.isEmpty() || text.length() >= 8) {
-            WrittenTime.of(text).ifPresent(time -> addTime(time, text));
-        }
+        boolean isTyped = type == CellType.NUMBER || type == CellType.PERCENT;
+        Optional<WrittenNumber> number =
+                isTyped ? Optional.of(new WrittenNumber(text, text, "")) : WrittenNumber.of(text);
+        number.ifPresent(found -> addNumber(found, text, isTyped));
+        Optional<WrittenTime> time = type != CellType.DURATION && (number.isEmpty() || text.length() >= 8)
+                ? WrittenTime.of(text)
+                : Optional.empty();
+        time.ifPresent(found -> addTime(found, text));
+        cells.addWritten(text, time);
         if (number.isEmpty()) {
             addWord(text);
         }
@@ -126,7 +155,7 @@ final class ColumnProfile {
         return shape;
     }
 
-    private void addNumber(WrittenNumber number, String text) {
+    private void addNumber(WrittenNumber number, String text, boolean isTyped) {
         count(Sign.NUMBER, true);
         count(
                 Sign.ADDRESS,
@@ -143,7 +172,8 @@ final class ColumnProfile {
             char c = text.charAt(i);
             if (Character.isDigit(c)) {
                 digits++;
-            } else if (i > 0
+            } else if (!isTyped
+                    && i > 0
                     && i + 3 < text.length()
                     && Character.isDigit(text.charAt(i - 1))
                     && Character.isDigit(text.charAt(i + 1))) {
@@ -207,6 +237,8 @@ final class ColumnProfile {
         symbols.addAll(later.symbols);
         lengths.or(later.lengths);
         unique &= later.unique;
+        isHeldAsText &= later.isHeldAsText || later.count(Sign.VALUE) == 0;
+        cells.add(later.cells);
         seen = Math.max(seen, later.seen);
         if (times.examples().isEmpty()) {
             order = later.order;

@@ -1,5 +1,6 @@
 package io.landfall.engine.draft;
 
+import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.draft.ColumnDraft.DeclaredType;
 import io.landfall.engine.draft.ColumnDraft.Values;
@@ -7,6 +8,7 @@ import io.landfall.engine.draft.ColumnProfile.Sign;
 import io.landfall.engine.layout.CellKind;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.format.record.CellType;
 import io.landfall.format.record.ShortestDecimal;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,7 +38,8 @@ final class ColumnTypes {
             return CellKind.EMPTY;
         }
         boolean isTimeHeader = Vocabulary.occursIn(Meaning.TIME, column.header);
-        long dates = column.count(Sign.DATE) + column.count(Sign.TIMESTAMP);
+        long written = column.count(Sign.DATE) + column.count(Sign.TIMESTAMP);
+        long dates = written + (isTimeHeader || 2 * written >= values ? column.cells.serials() : 0);
         boolean isItemNumber = column.count(Sign.DOTTED) > 0
                 && (column.count(Sign.UNEVEN) > 0
                         || Vocabulary.occursIn(Meaning.ITEM, column.header)
@@ -69,6 +72,8 @@ final class ColumnTypes {
         }
         boolean isFixed = column.lengths.nextSetBit(0) >= (column.lengths.cardinality() == 1 ? 3 : MIN_CODE_LENGTH);
         return column.count(Sign.ZEROS) + column.count(Sign.WRAPPED) > 0
+                || column.cells.has(CellType.CODE)
+                || (column.isHeldAsText && !isMoney(column))
                 || (column.count(Sign.PLUS) > 0 && (isCalledSo || column.sizes().integerDigits >= MIN_CODE_LENGTH))
                 || (column.sizes().integerDigits > NumberProfile.DOUBLE_DIGITS && !isMoney(column))
                 || (isCalledSo && isFixed)
@@ -89,18 +94,17 @@ final class ColumnTypes {
                                 && !Vocabulary.currency(word).isEmpty());
     }
 
-    /**
-     * The type of a column whose spelling is decided.
-     *
-     * @param typed whether the file format has numbers and times of its own
-     */
-    static Decision decide(ColumnProfile column, boolean typed) {
+    /** The type of a column whose spelling is decided. */
+    static Decision decide(ColumnProfile column, FileFormat format) {
+        boolean typed = format == FileFormat.PARQUET || format == FileFormat.AVRO;
         return switch (kind(column)) {
             case EMPTY -> new Decision(DeclaredType.of("string"), "no value in this file", Values.ANY);
             case NUMBER -> number(column, typed);
             case TIME ->
                 new Decision(
-                        TimeFormats.of(column, typed), column.isUnique() ? "all different" : "", uniqueness(column));
+                        TimeFormats.of(column, typed || format.hasSheets()),
+                        column.isUnique() ? "all different" : "",
+                        uniqueness(column));
             case TEXT -> text(column);
         };
     }
@@ -121,9 +125,10 @@ final class ColumnTypes {
                     uniqueness(column));
         }
         boolean fitsDecimal = sizes.integerDigits + sizes.scale <= DECIMAL_DIGITS;
-        boolean isPercent = column.symbols.contains("%");
+        boolean isFraction = column.cells.has(CellType.PERCENT);
+        boolean isPercent = isFraction || column.symbols.contains("%");
         // Amounts that were computed in binary, as those of typed formats may be, fit no fixed scale.
-        boolean isAmount = isMoney(column) && !isKey(column) && !typed && sizes.scale <= 6;
+        boolean isAmount = isMoney(column) && !isKey(column) && !typed && !isFraction && sizes.scale <= 6;
         boolean isExact = isAmount || !sizes.fitsDouble || sizes.integerDigits > NumberProfile.DOUBLE_DIGITS - 3;
         DeclaredType type = DeclaredType.of(sizes.hasFractions || isPercent || !fitsDecimal ? "number" : "integer");
         if (isExact && fitsDecimal && (sizes.hasFractions || isAmount)) {
@@ -137,7 +142,11 @@ final class ColumnTypes {
         }
         String range = column.isComplete() ? shown(sizes.least) + " to " + shown(sizes.most) : "";
         return new Decision(
-                type, range, isPercent ? Values.PERCENTS : sizes.hasFractions ? Values.ANY : uniqueness(column));
+                type,
+                range,
+                isFraction
+                        ? Values.FRACTIONS
+                        : isPercent ? Values.PERCENTS : sizes.hasFractions ? Values.ANY : uniqueness(column));
     }
 
     private static String shown(double number) {

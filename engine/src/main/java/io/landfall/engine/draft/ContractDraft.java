@@ -2,6 +2,7 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
@@ -9,10 +10,13 @@ import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.inspection.ZipContent;
 import io.landfall.engine.layout.Decisions;
+import io.landfall.engine.layout.GuessedSheets;
 import io.landfall.engine.trial.ContractTrial;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.validation.RejectedRow;
+import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
+import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
@@ -48,16 +52,14 @@ public record ContractDraft(String yaml, DatasetContract contract, List<Contract
             throws IOException {
         DraftAsker asker = new DraftAsker(questions);
         Decisions decisions = new Decisions(Map.of(), asker);
-        DraftColumns columns = new DraftColumns();
+        DraftColumns columns = new DraftColumns(questions);
         List<FileKind> kinds =
                 files.stream().map(file -> FileKind.of(file.name())).toList();
         List<FoundTable> tables = new ArrayList<>();
         List<DraftCompanion> companions = List.of();
         for (SourceFile file : files) {
             try (Container container = Container.open(file.original(), ContentLimits.DEFAULT)) {
-                FoundTable table =
-                        FoundTable.of(container, largestTable(container), FileKind.of(file.name()), charset, decisions);
-                columns.add(table, decisions);
+                FoundTable table = add(container, FileKind.of(file.name()), charset, columns, decisions);
                 tables.add(table);
                 companions = companions.isEmpty()
                         ? DraftCompanion.of(
@@ -73,9 +75,26 @@ public record ContractDraft(String yaml, DatasetContract contract, List<Contract
         DraftWriter writer = new DraftWriter(kinds, first, columns.withNotation(first.dialect()), open, companions);
         String yaml = writer.write(
                 dataset.isEmpty() ? CleanNames.dataset(kinds.get(0).stem()) : dataset,
-                columns.drafts(first, questions),
+                columns.drafts(first),
                 columns.leftOut());
         return tried(yaml, files);
+    }
+
+    /** Adds the tables of a file to the columns, and returns the first. */
+    private static FoundTable add(
+            Container container, FileKind name, String charset, DraftColumns columns, Decisions decisions)
+            throws IOException {
+        int entry = largestTable(container);
+        FileFormat format = Formats.recognise(container, entry);
+        List<Sheet> sheets = format.hasSheets() ? GuessedSheets.of(Formats.book(format, container, entry)) : List.of();
+        FoundTable first = sheets.isEmpty()
+                ? FoundTable.of(container, entry, name, charset, decisions)
+                : FoundTable.of(format, sheets.get(0), decisions);
+        columns.add(first, decisions);
+        for (Sheet further : sheets.stream().skip(1).toList()) {
+            columns.addSheet(FoundTable.of(format, further, decisions), decisions);
+        }
+        return first;
     }
 
     /** Of a zip, the likely table with the most bytes at its start. */
@@ -88,6 +107,11 @@ public record ContractDraft(String yaml, DatasetContract contract, List<Contract
         long most = -1;
         for (Container.Entry entry : entries.subList(0, entries.size() == 1 ? 0 : Math.min(entries.size(), 100))) {
             if (entry.name().matches("(?is).*(readme|licen[cs]e|\\.(pdf|docx?|png|jpe?g|ya?ml|md|zip)$).*")) {
+                continue;
+            }
+            if (container.document(entry.number()) != Container.Document.NONE) {
+                best = most < 0 ? entry.number() : best;
+                most = Math.max(most, 0);
                 continue;
             }
             try (InputStream in = container.open(entry.number())) {

@@ -1,17 +1,21 @@
 package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.CsvDialect;
-import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.engine.draft.CleanNames.Heading;
 import io.landfall.engine.draft.ColumnDraft.Values;
 import io.landfall.engine.draft.ColumnProfile.Sign;
 import io.landfall.engine.layout.CellKind;
+import io.landfall.engine.layout.CrossTable;
 import io.landfall.engine.layout.DayOrder;
 import io.landfall.engine.layout.DecimalSign;
 import io.landfall.engine.layout.Decisions;
 import io.landfall.engine.layout.HeaderKey;
+import io.landfall.engine.value.Periods;
+import io.landfall.engine.value.TotalLabel;
+import io.landfall.format.record.CellType;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -27,19 +31,33 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The columns of all files of a draft. Those with the same normalised header are one. */
 final class DraftColumns {
     private static final int MAX_COLUMNS = 5_000;
     private static final int MAX_SYMBOLS = 20;
+    private static final int MIN_PERIODS = 3;
+    private static final int MIN_EXAMINED = 200;
 
-    /** Cells of a file that are all examined. */
+    /** Cells of a file that are all examined; fewer of a workbook, whose types say more. */
     private static final int EXAMINED_CELLS = 1_000_000;
 
     private final Map<String, ColumnProfile> columns = new LinkedHashMap<>();
     private final List<Integer> leftOut = new ArrayList<>();
+    private final Questions questions;
+    private Optional<Boolean> unpivots = Optional.empty();
+    private boolean hasSheets;
+
+    DraftColumns(Questions questions) {
+        this.questions = questions;
+    }
+
+    /** Adds a further sheet of a workbook. */
+    void addSheet(FoundTable table, Decisions decisions) throws IOException {
+        hasSheets = true;
+        add(table, decisions);
+    }
 
     void add(FoundTable table, Decisions decisions) throws IOException {
         List<String> names = table.names();
@@ -50,23 +68,13 @@ final class DraftColumns {
             throw new UnreadableFileException(
                     "too-many-columns", Message.of("reading.many-columns").with("max", MAX_COLUMNS));
         }
-        List<ColumnProfile> profiles = IntStream.range(0, names.size())
-                .mapToObj(field ->
-                        new ColumnProfile(names.get(field), table.units().get(field), EXAMINED_CELLS / names.size()))
-                .toList();
-        table.rows().read(row -> {
-            int fields = row.misquoted() || row.extent() > names.size() ? 0 : names.size();
-            for (int field = 0; field < fields; field++) {
-                profiles.get(field).add(row.text(field));
-            }
-            return true;
-        });
+        List<ColumnProfile> profiles = profiles(table);
         decideSpellings(profiles, table.dialect().delimiter() != ';', decisions);
         Map<String, Integer> seen = new HashMap<>();
         Set<ColumnProfile> absent = new HashSet<>(columns.values());
         boolean isFirst = columns.isEmpty();
         for (ColumnProfile profile : profiles) {
-            String key = HeaderKey.of(profile.header);
+            String key = HeaderKey.of(profile.header) + " " + profile.unpivot;
             ColumnProfile earlier = columns.putIfAbsent(key + " " + seen.merge(key, 1, Integer::sum), profile);
             if (earlier != null) {
                 earlier.absorb(profile);
@@ -76,6 +84,66 @@ final class DraftColumns {
             }
         }
         absent.forEach(column -> column.add(""));
+    }
+
+    private List<ColumnProfile> profiles(FoundTable table) throws IOException {
+        List<String> names = table.names();
+        int examined = EXAMINED_CELLS / (table.format().hasSheets() ? 20 : 1) / names.size();
+        ColumnProfile[] ofField = new ColumnProfile[names.size()];
+        for (int field = 0; field < ofField.length; field++) {
+            ofField[field] =
+                    new ColumnProfile(names.get(field), table.units().get(field), Math.max(MIN_EXAMINED, examined));
+            ofField[field].position =
+                    table.positions().isEmpty() ? field + 1 : table.positions().get(field);
+        }
+        List<ColumnProfile> profiles = new ArrayList<>(List.of(ofField));
+        List<Integer> periods = table.isGrid() ? CrossTable.periods(names) : List.of();
+        if (unpivots(periods.stream().map(names::get).toList())) {
+            unpivot(periods, ofField, profiles);
+        }
+        table.rows().read(row -> {
+            int fields = row.misquoted() || row.extent() > names.size() ? 0 : names.size();
+            for (int field = 0; field < fields; field++) {
+                ofField[field].add(row, field);
+            }
+            return true;
+        });
+        boolean typesNumbers = profiles.stream()
+                .anyMatch(column -> column.cells.has(CellType.NUMBER) || column.cells.has(CellType.DATE));
+        profiles.forEach(column -> column.isHeldAsText = column.cells.isAll(CellType.TEXT)
+                && (typesNumbers || (column.lengths.cardinality() == 1 && column.lengths.length() > 4)));
+        return profiles;
+    }
+
+    /** The first table decides. */
+    private boolean unpivots(List<String> periods) {
+        if (unpivots.isEmpty()) {
+            unpivots = Optional.of(periods.size() >= MIN_PERIODS
+                    && questions.choose(
+                                    Message.of("sheet.cross").with("names", Phrases.first(periods, MIN_PERIODS)),
+                                    List.of(Message.of("sheet.cross.keep"), Message.of("sheet.cross.rows")),
+                                    0)
+                            == 1);
+        }
+        return unpivots.get();
+    }
+
+    /** Puts two columns in place of the periods and their totals. */
+    private static void unpivot(List<Integer> periods, ColumnProfile[] ofField, List<ColumnProfile> profiles) {
+        ColumnProfile period = new ColumnProfile("period", "", EXAMINED_CELLS);
+        ColumnProfile value = new ColumnProfile("value", "", EXAMINED_CELLS);
+        boolean areDays = periods.stream()
+                .allMatch(field -> Periods.firstDay(ofField[field].header).isPresent());
+        for (int field : periods) {
+            String header = ofField[field].header;
+            period.add(areDays ? Periods.firstDay(header).orElseThrow().toString() : header);
+            ofField[field] = value;
+        }
+        profiles.removeIf(column -> Periods.isPeriod(column.header) || TotalLabel.of(column.header) == TotalLabel.SURE);
+        for (ColumnProfile column : List.of(period, value)) {
+            column.unpivot = column.header;
+            profiles.add(column);
+        }
     }
 
     private static void decideSpellings(List<ColumnProfile> profiles, boolean prefersPoint, Decisions decisions)
@@ -128,9 +196,8 @@ final class DraftColumns {
         return dialect.withValues(hasComma ? ',' : '.', thousands, symbols, List.of());
     }
 
-    /** The columns, with the places that they have in the first table. Only the first time and the key are required;
-     * of a workbook all filled columns, since nothing else keeps its totals from being stored. */
-    List<ColumnDraft> drafts(FoundTable first, Questions questions) throws UnreadableFileException {
+    /** The columns, with the places that they have in the first table. Only the first time and the key are required. */
+    List<ColumnDraft> drafts(FoundTable first) throws UnreadableFileException {
         CleanNames names = new CleanNames();
         List<ColumnDraft> drafts = new ArrayList<>();
         Map<String, Long> headers = frequencies(HeaderKey::tidy);
@@ -139,7 +206,7 @@ final class DraftColumns {
         boolean hasKey = false;
         int position = 0;
         for (ColumnProfile column : columns.values()) {
-            position++;
+            position = Math.max(position + 1, column.position);
             String header = HeaderKey.tidy(column.header);
             boolean hasHeader = first.dialect().header().present();
             if ((header.isEmpty() && column.count(Sign.VALUE) == 0)
@@ -147,16 +214,15 @@ final class DraftColumns {
                 leftOut.add(position);
                 continue;
             }
-            ColumnTypes.Decision decision = ColumnTypes.decide(
-                    column,
-                    Set.of(FileFormat.PARQUET, FileFormat.AVRO, FileFormat.XLSX).contains(first.format()));
+            ColumnTypes.Decision decision = ColumnTypes.decide(column, first.format());
             String type = decision.type().logicalType();
             boolean isFilled = column.count(Sign.EMPTY) + column.count(Sign.MISSING_WORD) == 0;
             boolean isTime = !hasTime && (type.equals("date") || type.equals("timestamp"));
             boolean isKey = !hasKey && isFilled && decision.values() == Values.UNIQUE && ColumnTypes.isKey(column);
             hasTime |= isTime;
             hasKey |= isKey;
-            boolean isUnclear = first.isGrid()
+            boolean isUnclear = column.unpivot.isEmpty()
+                    && first.isGrid()
                     && (!hasHeader
                             || header.isEmpty()
                             || headers.getOrDefault(header, 0L) > 1
@@ -175,15 +241,27 @@ final class DraftColumns {
                             .findFirst()
                             .orElse(""),
                     decision.type(),
-                    isKey
-                            || (isFilled
-                                    && (isTime || (first.format() == FileFormat.XLSX && column.count(Sign.VALUE) > 0))),
+                    isKey || (isFilled && isTime),
                     decision.remark(),
                     isKey ? Values.KEY : decision.values(),
-                    type.equals("string") ? List.of() : List.copyOf(column.missingWords)));
+                    type.equals("string") ? List.of() : List.copyOf(column.missingWords),
+                    column.unpivot));
         }
         if (drafts.isEmpty()) {
             throw new UnreadableFileException("empty", Message.of("draft.no-rows"));
+        }
+        if (hasSheets && first.dialect().header().present()) {
+            drafts.add(new ColumnDraft(
+                    questions.name(names.column("sheet", position + 1)),
+                    "",
+                    0,
+                    "",
+                    ColumnDraft.DeclaredType.of("string"),
+                    false,
+                    "the name of the sheet",
+                    Values.SHEET,
+                    List.of(),
+                    ""));
         }
         return drafts;
     }

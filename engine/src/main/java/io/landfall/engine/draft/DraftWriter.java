@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Writes a drafted contract as a document for people. */
 final class DraftWriter {
@@ -69,10 +70,11 @@ final class DraftWriter {
         line("  - name: rows");
         line("    properties:");
         columns.forEach(this::column);
-        for (int field : leftOut) {
+        for (int field : table.format().hasSheets() ? List.<Integer>of() : leftOut) {
             line("      # Field " + field + " has neither a name nor a value, and is left out.");
         }
         List<String> properties = properties();
+        properties.addAll(unpivot(columns));
         properties.addAll(report(columns));
         properties.add("  - property: landfall.publish");
         properties.add("    value: {files: [xlsx]}");
@@ -82,6 +84,14 @@ final class DraftWriter {
             properties.forEach(this::line);
         }
         return yaml.toString();
+    }
+
+    private static List<String> unpivot(List<ColumnDraft> columns) {
+        String keys = columns.stream()
+                .filter(column -> !column.unpivot().isEmpty())
+                .map(column -> column.unpivot() + ": " + text(column.name()))
+                .collect(Collectors.joining(", "));
+        return keys.isEmpty() ? List.of() : List.of("  - property: landfall.unpivot", "    value: {" + keys + "}");
     }
 
     /** Numbers at moments of their own are a recording, which is drawn over time. All other numbers have totals. */
@@ -152,8 +162,12 @@ final class DraftWriter {
         if (!column.nullWords().isEmpty()) {
             properties.add("{property: landfall.nullWords, value: " + list(column.nullWords()) + "}");
         }
-        if (column.values() == Values.PERCENTS) {
-            properties.add("{property: landfall.percent, value: points}");
+        if (column.values() == Values.SHEET) {
+            properties.add("{property: landfall.fromSheet, value: true}");
+        }
+        if (column.values() == Values.PERCENTS || column.values() == Values.FRACTIONS) {
+            properties.add("{property: landfall.percent, value: "
+                    + (column.values() == Values.PERCENTS ? "points}" : "fraction}"));
         }
         if (!column.unit().isEmpty()) {
             properties.add("{property: landfall.unit, value: " + text(column.unit()) + "}");
@@ -176,12 +190,8 @@ final class DraftWriter {
                     "  - property: landfall.open  # only assumed here; a file that does not show these itself waits for an answer");
             properties.add("    value: " + open);
         }
-        if (kinds.stream()
-                .anyMatch(each ->
-                        each.nested() || !each.extension().equals(table.format().ending()))) {
-            properties.add("  - property: landfall.filePattern");
-            properties.add("    value: " + list(patterns()));
-        }
+        properties.add("  - property: landfall.filePattern");
+        properties.add("    value: " + list(patterns()));
         properties.addAll(companions());
         if (table.format() != FileFormat.CSV) {
             properties.add("  - property: landfall.format");
@@ -202,10 +212,7 @@ final class DraftWriter {
     }
 
     private List<String> patterns() {
-        return kinds.stream()
-                .flatMap(each -> each.patterns().stream())
-                .distinct()
-                .toList();
+        return FileKind.patterns(kinds, table.format());
     }
 
     /** A pattern that takes every file would take the companions too. */

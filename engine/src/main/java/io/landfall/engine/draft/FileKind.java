@@ -1,6 +1,9 @@
 package io.landfall.engine.draft;
 
+import io.landfall.contract.dataset.FileFormat;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +18,9 @@ import java.util.regex.Pattern;
  */
 public record FileKind(String stem, String extension, String packing, boolean nested) {
     private static final Pattern NAME = Pattern.compile("(.+?)(?:\\.([^.]+?))?(\\.(?i:gz|zst|bz2|zip))?");
+
+    private static final List<String> TABLES =
+            List.of("csv", "xlsx", "xlsm", "xls", "ods", "html", "htm", "xml", "dbf");
 
     static FileKind of(String path) {
         String last = path.substring(path.lastIndexOf('/') + 1);
@@ -34,8 +40,22 @@ public record FileKind(String stem, String extension, String packing, boolean ne
         return of(fileName).stem();
     }
 
-    /** The globs that take such files. */
-    List<String> patterns() {
+    /** The globs that take such files, and the same table in any format that offices write. */
+    static List<String> patterns(List<FileKind> kinds, FileFormat format) {
+        String stem = kinds.stream().anyMatch(FileKind::nested) ? "**." : "*.";
+        String endings = "{" + String.join(",", TABLES) + "}";
+        List<String> globs = new ArrayList<>(List.of(stem + endings, stem + endings.toUpperCase(Locale.ROOT)));
+        for (FileKind kind : kinds) {
+            globs.addAll(
+                    !kind.nested && kind.extension.equals(format.ending()) && kind.packing.isEmpty()
+                            ? format.patterns()
+                            : kind.patterns());
+        }
+        TABLES.forEach(ending -> globs.removeAll(List.of(stem + ending, stem + ending.toUpperCase(Locale.ROOT))));
+        return globs.stream().distinct().toList();
+    }
+
+    private List<String> patterns() {
         String pattern = extension.matches("[\\p{L}\\p{N}_-]+") ? (nested ? "**." : "*.") + extension : "**";
         return packing.isEmpty() ? List.of(pattern) : List.of(pattern, pattern + packing);
     }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Reads a file from beginning to end as its contract declares it, and in no other way. */
 final class DeclaredContent {
@@ -151,6 +152,11 @@ final class DeclaredContent {
 
         @Override
         public void end(byte[] raw, int offset, int length) {
+            rows++;
+        }
+
+        @Override
+        public void end(Supplier<String> raw) {
             rows++;
         }
 

@@ -8,6 +8,7 @@ import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.layout.Decisions;
 import io.landfall.engine.manifest.Inspection;
+import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.Original;
@@ -113,9 +114,9 @@ public final class InspectContent {
             throws IOException {
         boolean isPlain = container.kind() == Container.Kind.PLAIN;
         if (data.size() > 1
-                || container.isOffice()
                 || contract.format() != FileFormat.CSV
-                || original.length() <= (isPlain ? ScanInPassing.LARGE_BYTES : LARGE_PACKED_BYTES)) {
+                || original.length() <= (isPlain ? ScanInPassing.LARGE_BYTES : LARGE_PACKED_BYTES)
+                || formatOf(container, data) != FileFormat.CSV) {
             return Optional.empty();
         }
         try (InputStream in = container.open(data.get(0).number())) {
@@ -125,16 +126,32 @@ public final class InspectContent {
         }
     }
 
+    private static FileFormat formatOf(Container container, List<Container.Entry> data) throws IOException {
+        return Formats.of(container, ZipContent.likelyTables(data).get(0).number());
+    }
+
     private Inspection whole(Original original, Container container, List<Container.Entry> data, Decisions decisions)
             throws IOException {
         DeclaredContent content = new DeclaredContent(contract, rangeBytes);
         LayoutSearch search = new LayoutSearch(contract, container, rangeBytes, decisions);
+        FileFormat found = formatOf(container, data);
+        // Release 1.0 read no other workbooks than those that a contract declares.
+        boolean isNew = found.hasSheets()
+                ? contract.format() != FileFormat.XLSX
+                        || found != FileFormat.XLSX
+                        || contract.reading().mode() == Mode.ASK
+                : found == FileFormat.DBF
+                        || found == FileFormat.XML
+                        || (contract.format().hasSheets() && contract.reading().mode() == Mode.ASK);
+        if (isNew || contract.reading().unpivot().isPresent()) {
+            return search.inspect(data);
+        }
         Inspection declared;
         try {
             declared = content.inspect(container, data);
         } catch (UnreadableFileException refusal) {
             // No other reading may make a wrong count of rows right.
-            if (container.isOffice() || refusal.coded().code().equals("text.trailer-rows")) {
+            if (refusal.coded().code().equals("text.trailer-rows")) {
                 throw refusal;
             }
             try {
@@ -143,14 +160,13 @@ public final class InspectContent {
                 throw e.question().isPresent() || search.explainsBetter() ? e : refusal;
             }
         }
-        if (contract.format() == FileFormat.XLSX) {
-            return declared;
-        }
+
         // Only these answers can change values that the declaration reads.
         boolean isOverruled = Stream.of(Question.Kind.DECIMAL, Question.Kind.DATE_ORDER)
                 .anyMatch(kind -> answers.keySet().stream().anyMatch(id -> id.startsWith(kind.topic(""))));
-        Optional<Inspection> fitting =
-                !isOverruled ? DeclaredFit.check(contract, original, content, declared) : Optional.empty();
+        Optional<Inspection> fitting = !isOverruled && !found.hasSheets()
+                ? DeclaredFit.check(contract, original, content, declared)
+                : Optional.empty();
         if (fitting.isPresent()) {
             return fitting.get();
         }

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Table;
+import io.landfall.engine.layout.BookFinder;
 import io.landfall.engine.layout.Decisions;
 import io.landfall.engine.layout.TableFinder;
 import io.landfall.engine.manifest.Inspection;
@@ -26,7 +27,7 @@ import java.util.Set;
 final class LayoutSearch {
     /** Reasons for which an entry of a zip is no table of the dataset, rather than a damaged one. */
     private static final Set<String> SIDE_FILES =
-            Set.of("missing-columns", "no-table", "nested", "unsupported", "charset-unsure", "empty");
+            Set.of("missing-columns", "no-table", "no-sheet", "nested", "unsupported", "charset-unsure", "empty");
 
     private final DatasetContract contract;
     private final Container container;
@@ -44,8 +45,11 @@ final class LayoutSearch {
     }
 
     static TableFinder finder(DatasetContract contract, Decisions decisions) {
-        return new TableFinder(
-                new TableFinder.Terms(contract, decisions, column -> WrittenColumn.declared(contract, column)));
+        return new TableFinder(terms(contract, decisions));
+    }
+
+    private static TableFinder.Terms terms(DatasetContract contract, Decisions decisions) {
+        return new TableFinder.Terms(contract, decisions, column -> WrittenColumn.declared(contract, column));
     }
 
     /** False if the file was only tried as text because it is of no other format. */
@@ -86,6 +90,33 @@ final class LayoutSearch {
     private void add(Container.Entry entry, TableFinder finder) throws IOException {
         explainsBetter = contract.format() != FileFormat.XLSX;
         FileFormat recognised = Formats.recognise(container, entry.number());
+        if (tables.format()
+                .filter(first -> first != recognised
+                        && (first.hasSheets() || recognised.hasSheets() || recognised == FileFormat.XML))
+                .isPresent()) {
+            throw new UnreadableFileException(
+                    "no-table",
+                    Message.of("draft.no-table").with("kind", recognised.title())); // mostly the same table once more
+        }
+        FileFormat format = recognised.hasSheets() ? addBook(entry, recognised) : addTable(entry, recognised, finder);
+        if (format != contract.format()) {
+            decisions.note(Message.of("reading.differs")
+                    .with("found", format.title())
+                    .with("declared", contract.format().title()));
+        }
+    }
+
+    private FileFormat addBook(Container.Entry entry, FileFormat format) throws IOException {
+        explainsBetter = true;
+        BookFinder finder = new BookFinder(terms(contract, decisions));
+        for (Table table : finder.tables(entry.number(), Formats.book(format, container, entry.number()))) {
+            tables.addRecords(contract, container, format, table);
+        }
+        finder.parameters().forEach(parameters::putIfAbsent);
+        return format;
+    }
+
+    private FileFormat addTable(Container.Entry entry, FileFormat recognised, TableFinder finder) throws IOException {
         Optional<RecordSource> records = RecordSource.find(container, entry.number(), recognised, contract, decisions);
         FileFormat format = records.map(RecordSource::format).orElse(FileFormat.CSV);
         explainsBetter = records.isPresent() || contract.format() == FileFormat.CSV;
@@ -114,10 +145,6 @@ final class LayoutSearch {
                     seekable);
             matched.parameters().forEach(parameters::putIfAbsent);
         }
-        if (format != contract.format()) {
-            decisions.note(Message.of("reading.differs")
-                    .with("found", format.title())
-                    .with("declared", contract.format().title()));
-        }
+        return format;
     }
 }

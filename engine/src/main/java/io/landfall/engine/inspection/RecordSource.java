@@ -7,15 +7,19 @@ import io.landfall.contract.reading.Syntax;
 import io.landfall.engine.layout.ColumnNames;
 import io.landfall.engine.layout.Decisions;
 import io.landfall.engine.layout.OtherLists;
+import io.landfall.engine.layout.TextHead;
 import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
+import io.landfall.format.dbf.DbfFormat;
 import io.landfall.format.json.JsonFields;
 import io.landfall.format.json.JsonShape;
 import io.landfall.format.record.RecordReader;
 import io.landfall.format.text.TextCharset;
+import io.landfall.format.xml.XmlShape;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +33,13 @@ import java.util.stream.Stream;
 public record RecordSource(FileFormat format, Syntax syntax, List<String> names) {
     /** Whether a column has its name in the file even if it has no values. */
     boolean hasSchema() {
-        return !isJson(format) || syntax.kind() == Syntax.Kind.ARRAYS || syntax.kind() == Syntax.Kind.HEADED_ARRAYS;
+        return !hasFreeNames(format)
+                || syntax.kind() == Syntax.Kind.ARRAYS
+                || syntax.kind() == Syntax.Kind.HEADED_ARRAYS;
+    }
+
+    private static boolean hasFreeNames(FileFormat format) {
+        return isJson(format) || format == FileFormat.XML;
     }
 
     private static boolean isJson(FileFormat format) {
@@ -55,7 +65,12 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names)
                     : Optional.empty();
         }
         if (!isJson(recognised)) {
-            return Optional.of(at(container, entry, recognised, Syntax.ofRecords(""), contract));
+            return Optional.of(at(
+                    container,
+                    entry,
+                    recognised,
+                    syntaxOf(container, entry, recognised, contract, decisions),
+                    contract));
         }
         List<JsonShape.Candidate> candidates;
         try (InputStream in = TextCharset.json(container.open(entry))) {
@@ -99,6 +114,32 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names)
                 contract));
     }
 
+    /** The charset of a DBF table, or the place of the rows in XML. */
+    private static Syntax syntaxOf(
+            Container container, int entry, FileFormat format, DatasetContract contract, Decisions decisions)
+            throws IOException {
+        if (format == FileFormat.DBF) {
+            return Syntax.ofText(
+                    Syntax.Kind.RECORDS,
+                    TextHead.charset(
+                            () -> DbfFormat.texts(container, entry),
+                            DbfFormat.declaredCharset(container, entry),
+                            contract.columns().stream().map(Column::source).toList(),
+                            decisions));
+        }
+        if (format != FileFormat.XML) {
+            return Syntax.ofRecords("");
+        }
+        List<JsonShape.Candidate> candidates = XmlShape.find(container, entry);
+        ColumnNames names = new ColumnNames(contract);
+        JsonShape.Candidate best = Collections.max(
+                candidates,
+                Comparator.<JsonShape.Candidate, Boolean>comparing(each -> contract.place()
+                                .equals(Optional.of(each.syntax().place())))
+                        .thenComparingInt(each -> names.count(each.names())));
+        return OtherLists.settle(best, candidates, decisions);
+    }
+
     private static RecordSource at(
             Container container, int entry, FileFormat format, Syntax syntax, DatasetContract contract)
             throws IOException {
@@ -106,9 +147,9 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names)
         DatasetContract bare = contract.writtenAs(
                 format,
                 Optional.of(syntax.place()).filter(place -> !place.isEmpty()),
-                isJson(format) ? List.of() : contract.columns());
+                hasFreeNames(format) ? List.of() : contract.columns());
         try (RecordReader reader = Formats.of(format).open(bare, container, entry, syntax)) {
-            if (isJson(format)) {
+            if (hasFreeNames(format)) {
                 JsonFields fields = new JsonFields();
                 reader.read(fields);
                 names.addAll(fields.names());

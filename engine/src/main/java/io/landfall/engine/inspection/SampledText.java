@@ -123,7 +123,9 @@ final class SampledText {
             end--;
         }
         byte[] head = Arrays.copyOf(block, Math.max(0, end - (end > 1 && block[end - 2] == '\r' ? 2 : 1)));
-        if (Findings.needsWholeFile(answers) || Container.kindOf(block, length) != Container.Kind.PLAIN) {
+        if (Findings.needsWholeFile(answers)
+                || contract.reading().unpivot().isPresent()
+                || Container.kindOf(block, length) != Container.Kind.PLAIN) {
             return Optional.empty();
         }
         try (Container container = Container.open(new BytesOriginal(head), ContentLimits.DEFAULT)) {

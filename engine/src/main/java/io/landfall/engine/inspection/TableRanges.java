@@ -101,7 +101,8 @@ final class TableRanges {
                     range.rows()
                             - skipped.count(
                                     range.firstLine(),
-                                    i + 1 < found.size() ? found.get(i + 1).firstLine() : Long.MAX_VALUE));
+                                    i + 1 < found.size() ? found.get(i + 1).firstLine() : Long.MAX_VALUE),
+                    table);
         }
         tables.add(text.charset().equals(charset) ? table : table.in(text.charset()));
         entries.add(new Entry(table.entry(), name, seekable, scanned.start(), scanned.end()));
@@ -109,12 +110,34 @@ final class TableRanges {
 
     void addRecords(DatasetContract contract, Container container, FileFormat own, Table table) throws IOException {
         String name = container.entries().get(table.entry()).name();
+        long count = own.hasSheets()
+                ? Formats.book(own, container, table.entry())
+                                .sheet(table.syntax().place())
+                                .lines(table.lines().body())
+                                .count()
+                        - new SkippedLines(table.lines().skipped()).count(0, Long.MAX_VALUE)
+                : count(contract, container, own, table);
+        begin(
+                name,
+                own,
+                charset,
+                contract.columns().stream()
+                        .map(column -> table.fields().sources().getOrDefault(column.name(), column.source()))
+                        .toList());
+        add(0, count, 1, count, table);
+        tables.add(table);
+        entries.add(new Entry(table.entry(), name, false, 0, count));
+    }
+
+    /** The format of the tables so far. */
+    Optional<FileFormat> format() {
+        return Optional.of(format).filter(any -> !tables.isEmpty());
+    }
+
+    private static long count(DatasetContract contract, Container container, FileFormat own, Table table)
+            throws IOException {
         try (RecordReader reader = Formats.open(contract, container, own, table)) {
-            long count = DeclaredContent.count(reader);
-            begin(name, own, charset, reader.fields());
-            add(0, count, 1, count);
-            tables.add(table);
-            entries.add(new Entry(table.entry(), name, false, 0, count));
+            return DeclaredContent.count(reader);
         }
     }
 
@@ -134,7 +157,8 @@ final class TableRanges {
         }
     }
 
-    private void add(long start, long end, long firstLine, long count) {
+    private void add(long start, long end, long firstLine, long records, Table table) {
+        long count = records * table.fields().rowsPerRecord();
         ranges.add(new RecordRange(ranges.size(), entries.size(), start, end, rows + 1, firstLine, count));
         rows += count;
     }

@@ -27,8 +27,9 @@ public final class ZipContent {
     private static final int MAX_COMPANION_BYTES = 64 << 20;
 
     private static final Pattern TABLE_ENDING = Pattern.compile(Stream.of(FileFormat.values())
+            .filter(format -> format != FileFormat.HTML)
             .map(FileFormat::ending)
-            .collect(Collectors.joining("|", "(?is).*\\.(", "|tsv|tab|dat|ndjson)")));
+            .collect(Collectors.joining("|", "(?is).*\\.(", "|xlsm|tsv|tab|dat|ndjson)")));
 
     private final DatasetContract contract;
     private final List<EntryCompanion> companions = new ArrayList<>();

@@ -7,6 +7,7 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Total;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
+import io.landfall.format.record.TypedCells;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -94,13 +95,21 @@ final class BodyRows {
     }
 
     private void take(Row row) throws UnreadableFileException {
-        boolean isBlank = row.extent() == 0;
-        if (isBlank && (row.misquoted() || (shape.width() == 1 && row.cells().equals(List.of(""))))) {
+        boolean isBlank = row.extent() == 0
+                || (row.cells() instanceof TypedCells cells
+                        && cells.isSpare()
+                        && (rows > 0 || row.filled() == 1)
+                        && row.filled() < shape.used());
+        if (isBlank
+                && (row.misquoted()
+                        || (shape.width() == 1
+                                && !row.isOfSheet()
+                                && row.cells().equals(List.of(""))))) {
             data(row);
         } else if (isBlank || (Remarks.isSeparator(row) && (shape.width() > 1 || rows == 0))) {
             account.skip(row, isBlank ? Kind.BLANK : Kind.SEPARATOR);
             afterRule = true;
-        } else if (hasEnded.orElse(false) || Remarks.isBalance(row, shape)) {
+        } else if (hasEnded.orElse(false) || Remarks.isBalance(row, shape) || isBeside(row)) {
             account.skip(row, Kind.FOOTER);
         } else if (groupSums.contains(row.line())) {
             account.skip(row, Kind.SUBTOTAL);
@@ -121,6 +130,22 @@ final class BodyRows {
         } else {
             data(row);
         }
+    }
+
+    /** Whether a row of a sheet has cells only under no header. */
+    private boolean isBeside(Row row) {
+        if (!row.isOfSheet() || frame.header().isEmpty()) {
+            return false;
+        }
+        for (int field = 0; field < shape.width(); field++) {
+            if (!row.isBlank(field)
+                    && (field == 0
+                            || !frame.names().get(field).isEmpty()
+                            || shape.identifying().contains(field))) {
+                return false;
+            }
+        }
+        return !decisions.neverWaits();
     }
 
     private boolean isRepeatedHeader(Row row) throws UnreadableFileException {
@@ -151,6 +176,9 @@ final class BodyRows {
 
     /** A footnote with a comma and a year in it has a number in a field of numbers. */
     private boolean continuesRemarks(Row row) {
+        if (row.isOfSheet()) {
+            return isSignature(row);
+        }
         return !pending.isEmpty()
                 && pending.get(0).isApart()
                 && Remarks.isMarked(pending.get(0).row())
@@ -158,11 +186,27 @@ final class BodyRows {
                 && CellKind.of(row.text(0)) == CellKind.TEXT;
     }
 
+    /** Signatures are apart from the table, and have their dates in any column. */
+    private boolean isSignature(Row row) {
+        if (rows == 0
+                || shape.used() <= 2
+                || !(pending.isEmpty() ? isApart(row) : pending.get(0).isApart())) {
+            return false;
+        }
+        return row.filled() == 1
+                || (row.filled() < shape.used()
+                        && shape.numbers(row).isEmpty()
+                        && (Remarks.isMarked(row)
+                                || (!pending.isEmpty()
+                                        && Remarks.isMarked(pending.get(0).row()))));
+    }
+
     private boolean isNames(Row row) {
         return rows > 0
                 && row.filled() > 1
                 && !shape.hasValue(row)
-                && shape.fit(row).isWords();
+                && (shape.fit(row).isWords()
+                        || (row.isOfSheet() && shape.hasTypes() && !hasHeadings && Totals.labelField(row) < 0));
     }
 
     private boolean isApart(Row row) {
@@ -261,10 +305,12 @@ final class BodyRows {
     /** Groups begin directly below the header, or after a gap. A lone word among the rows may be a damaged row. */
     private boolean isHeading(Loose loose) {
         Row row = loose.row();
-        if (row.filled() > 1 || pending.size() > 3 || row.texts().get(0).chars().noneMatch(Character::isLetter)) {
+        if (row.filled() > 1
+                || pending.size() > 3
+                || (!row.isBanner() && row.texts().get(0).chars().noneMatch(Character::isLetter))) {
             return false;
         }
-        if (hasHeadings) {
+        if (hasHeadings || (row.isBanner() && shape.used() > 2)) {
             return true;
         }
         if (!Remarks.couldBeData(row, shape)) {
@@ -274,7 +320,7 @@ final class BodyRows {
         long complete = frame.below().stream()
                 .filter(other -> other.filled() >= shape.used() - 1)
                 .count();
-        return rows == 0
+        return (rows == 0 || (row.isOfSheet() && afterTotal))
                 && shape.hasTypes()
                 && shape.used() > 2
                 && lone > 1

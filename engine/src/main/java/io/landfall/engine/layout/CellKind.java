@@ -5,6 +5,8 @@ import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.engine.value.WrittenTime;
+import io.landfall.format.record.CellType;
+import io.landfall.format.record.Row;
 
 /** What a cell looks like. */
 public enum CellKind {
@@ -27,6 +29,15 @@ public enum CellKind {
             return EMPTY;
         }
         return WrittenTime.of(text).isPresent() ? TIME : TEXT;
+    }
+
+    /** Judges a cell, by its type if it has one. */
+    static CellKind of(Row row, int field) {
+        CellType type = row.type(field);
+        if (type.isFaulty()) {
+            return EMPTY;
+        }
+        return type.isNumber() ? NUMBER : type.isTime() ? TIME : of(row.text(field));
     }
 
     /** What the values of a type look like. */

@@ -7,6 +7,7 @@ import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.engine.value.WrittenTime;
+import io.landfall.format.record.CellType;
 import io.landfall.format.record.Row;
 import java.util.Optional;
 import java.util.Set;
@@ -24,10 +25,12 @@ final class ColumnEvidence {
     final Column column;
     final NumberEvidence numbers = new NumberEvidence();
     final TimeEvidence times = new TimeEvidence();
+    final TypedEvidence cells = new TypedEvidence();
     final Set<String> missing = new TreeSet<>();
 
     private final Predicate<String> declared;
     private final boolean isLenient;
+    private final boolean isOfTimes;
     private String previous = "";
     private String other = "";
     private String roundedCode = "";
@@ -47,9 +50,19 @@ final class ColumnEvidence {
         this.column = column;
         this.declared = declared;
         this.isLenient = isLenient;
+        this.isOfTimes = CellKind.of(column.type()) == CellKind.TIME;
     }
 
-    void add(String cell) {
+    /** Adds a cell. One with a type of its own says nothing of how the texts among them are spelled. */
+    void add(Row row, int field) {
+        CellType type = row.type(field);
+        cells.add(row, field, type);
+        if (type.isWritten() || (type.isNumber() && isOfTimes)) {
+            add(field < row.size() ? row.cells().get(field) : "");
+        }
+    }
+
+    private void add(String cell) {
         if (cell.isEmpty() || cell.equals(previous)) {
             return;
         }
@@ -101,6 +114,7 @@ final class ColumnEvidence {
                         .filter(date -> date.fixed().isEmpty())
                         .isPresent();
         serials += !isDeclared && SpelledValue.isSerial(text) ? 1 : 0;
+        cells.addWritten(text, time);
         return time.isPresent();
     }
 
@@ -123,7 +137,11 @@ final class ColumnEvidence {
     }
 
     boolean hasSerials() {
-        return 2 * serials > values && !(column.type() instanceof ColumnType.Time);
+        return (cells.hasTimes()
+                        ? serials > 0 && cells.hasSerialsAmongDates()
+                        : 2 * serials > values
+                                || (serials > 0 && cells.has(CellType.NUMBER) && cells.hasSerialsAmongDates()))
+                && !(column.type() instanceof ColumnType.Time);
     }
 
     boolean isPadded() {

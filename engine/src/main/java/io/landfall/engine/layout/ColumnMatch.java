@@ -119,7 +119,8 @@ final class ColumnMatch {
                         columnOfField[field] >= 0 && !frame.names().get(field).isEmpty())
                 .filter(field -> {
                     Column column = contract.columns().get(columnOfField[field]);
-                    return !names.isDeclared(frame.names().get(field), column)
+                    return contract.reading().hasField(column)
+                            && !names.isDeclared(frame.names().get(field), column)
                             && !(column.position() > 0 && decisions.neverWaits());
                 })
                 .mapToObj(frame.names()::get)

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * matched in their order.
  */
 public final class ColumnNames {
-    private static final int MAX_HEIGHT = 4;
+    private static final int MAX_HEIGHT = 6;
 
     /** Rows that are searched below a header with most of the names. */
     private static final int LOOK_AHEAD = 20;
@@ -38,7 +38,7 @@ public final class ColumnNames {
         this.renaming = contract.csv().header().renaming();
         List<Column> columns = contract.columns();
         this.inFile = IntStream.range(0, columns.size())
-                .filter(index -> columns.get(index).fromName().isEmpty())
+                .filter(index -> contract.reading().hasField(columns.get(index)))
                 .boxed()
                 .sorted(Comparator.comparingInt(index -> columns.get(index).position()))
                 .toList();
@@ -147,6 +147,6 @@ public final class ColumnNames {
                 }
             }
         }
-        return best;
+        return contract.reading().unpivot().isPresent() ? best.map(frame -> CrossTable.widened(frame, this)) : best;
     }
 }

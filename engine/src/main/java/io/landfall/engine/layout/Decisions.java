@@ -4,11 +4,16 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
+import io.landfall.contract.reading.Table;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.hdfs.Hashes;
 import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +29,11 @@ public final class Decisions {
     private final Map<String, String> answers;
     private final Asker asker;
     private final Map<String, String> used = new TreeMap<>();
-    private final Set<Message> notes = new LinkedHashSet<>();
+
+    /** With the sheets that each is about. */
+    private final Map<Message, Set<String>> notes = new LinkedHashMap<>();
+
+    private String sheet = "";
     private boolean sealedByRelease1;
 
     /** Handles a question that has no answer yet. */
@@ -103,12 +112,54 @@ public final class Decisions {
 
     /** Adds a note, unless it is there. */
     public void note(Message note) {
-        notes.add(note);
+        Set<String> sheets = notes.computeIfAbsent(note, any -> new LinkedHashSet<>());
+        if (!sheet.isEmpty()) {
+            sheets.add(sheet);
+        }
     }
 
     /** The notes in their order. */
     public List<Message> notes() {
-        return List.copyOf(notes);
+        List<Message> all = new ArrayList<>();
+        Map<String, Integer> perCode = new HashMap<>();
+        notes.forEach((note, sheets) -> {
+            if (sheets.isEmpty()) {
+                all.add(note);
+            } else if (perCode.merge(note.code(), 1, Integer::sum) <= MAX_LISTED) {
+                all.add(about(List.copyOf(sheets), note));
+            }
+        });
+        if (all.size() < notes.size()) {
+            all.add(Message.of("sheet.more-notes").with("count", notes.size() - all.size()));
+        }
+        return all;
+    }
+
+    /** A search on one sheet. */
+    interface Search {
+        Table run() throws IOException;
+    }
+
+    /** Runs a search, and names the sheet in its notes, its question and its refusal, unless the name is empty. */
+    Table onSheet(String name, Search search) throws IOException {
+        sheet = name;
+        try {
+            return search.run();
+        } catch (UnreadableFileException e) {
+            Message text = about(List.of(name), e.coded());
+            throw name.isEmpty()
+                    ? e
+                    : e.question()
+                            .map(asked -> new UnreadableFileException(
+                                    new Question(asked.kind(), asked.subject(), asked.scope(), text, asked.choices())))
+                            .orElseGet(() -> new UnreadableFileException(e.reason(), text));
+        } finally {
+            sheet = "";
+        }
+    }
+
+    private static Message about(List<String> sheets, Message text) {
+        return Message.of("sheet.on").with("sheets", listed(sheets)).with("text", text);
     }
 
     /** The answers that decided something. */

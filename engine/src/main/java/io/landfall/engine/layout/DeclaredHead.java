@@ -10,6 +10,7 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.format.csv.TextSource;
 import io.landfall.format.record.Row;
+import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.ArrayDeque;
@@ -25,7 +26,7 @@ public final class DeclaredHead {
     private final Decisions decisions;
     private final ColumnNames names;
 
-    private DeclaredHead(DatasetContract contract, Decisions decisions) {
+    DeclaredHead(DatasetContract contract, Decisions decisions) {
         this.contract = contract;
         this.csv = contract.csv();
         this.decisions = decisions;
@@ -59,12 +60,8 @@ public final class DeclaredHead {
                 ? head.frame()
                 : UnnamedField.settle(
                         head.frame(), isOpen(Question.Kind.UNNAMED_FIELD) ? List.of() : contract.columns(), decisions);
-        if (isOpen(Question.Kind.HEADER)
-                && csv.header().present()
-                && GuessedHeader.find(TextHead.rows(head.text().grid(1)), decisions)
-                        .header()
-                        .isEmpty()) {
-            frame = withoutHeader(frame, TextHead.rows(head.text().grid(1)));
+        if (isOpen(Question.Kind.HEADER) && csv.header().present()) {
+            frame = confirmed(frame, TextHead.rows(head.text().grid(1)));
         }
         boolean sameCharset = csv.charset().equals(CsvDialect.FIND_CHARSET)
                 || Charset.forName(charset)
@@ -97,8 +94,12 @@ public final class DeclaredHead {
         return contract.reading().open().contains(topic.topic(""));
     }
 
-    private Frame withoutHeader(Frame frame, List<Row> rows) {
-        return inOrder(Frame.of(rows, frame.titles().size(), frame.titles().size()));
+    /** The frame itself, unless the draft left open whether there is a header, and the answer is no. */
+    Frame confirmed(Frame frame, List<Row> rows) throws UnreadableFileException {
+        return isOpen(Question.Kind.HEADER)
+                        && GuessedHeader.find(rows, decisions).header().isEmpty()
+                ? inOrder(Frame.of(rows, frame.titles().size(), frame.titles().size()))
+                : frame;
     }
 
     private Frame inOrder(Frame frame) {
@@ -151,15 +152,18 @@ public final class DeclaredHead {
                 : withoutNames(declared.with(Delimiters.ranked(declared).get(0)));
     }
 
-    /** No line names a column. The fields may still be the contract's, in its order. */
     private TextHead withoutNames(TextSource text) throws IOException {
-        List<Row> rows = TextHead.rows(text.grid(1));
+        return new TextHead(text, withoutNames(TextHead.rows(text.grid(1))), 1, true);
+    }
+
+    /** No line names a column. The fields may still be the contract's, in its order. */
+    Frame withoutNames(List<Row> rows) throws IOException {
         Frame frame = GuessedHeader.find(rows, new Decisions(Map.of(), Decisions.Asker.ASSUME));
         if (!frame.header().isEmpty()
                 && contract.columns().stream()
                         .allMatch(column ->
-                                column.position() > 0 || column.fromName().isPresent())) {
-            return new TextHead(text, frame, 1, true);
+                                column.position() > 0 || !contract.reading().hasField(column))) {
+            return frame;
         }
         if (!frame.header().isEmpty() || frame.names().size() != names.inFile().size()) {
             throw ColumnMatch.otherTable(
@@ -175,7 +179,7 @@ public final class DeclaredHead {
                 Message.of("question.no-header")
                         .with("columns", Decisions.listed(inOrder(frame).names())),
                 List.of(new Choice("in-order", Message.of("question.no-header.in-order")), Decisions.refusal())));
-        return new TextHead(text, inOrder(frame), 1, true);
+        return inOrder(frame);
     }
 
     /** The contract declares no header. The table begins where it says, unless no row of it is there. */
@@ -188,22 +192,41 @@ public final class DeclaredHead {
                 && !isOpen(Question.Kind.HEADER)
                 && (line == 1 || decisions.neverWaits())) {
             Frame frame = Frame.of(rows, 0, 0);
-            RowShape.Fit fit = frame.shape()
-                    .declared(names.matchWithPositions(frame.names(), true), contract.columns())
-                    .fit(rows.get(0));
-            if (fit.good() > 0 || fit.bad() == 0 || (fit.bad() == 1 && decisions.neverWaits())) {
+            if (beginsWithData(frame, contract)) {
                 return new TextHead(declared, frame, line, true);
             }
         }
         TextSource text = Frame.usualSize(rows) == width
                 ? declared
                 : declared.with(Delimiters.ranked(declared).get(0));
-        Frame frame = GuessedHeader.find(TextHead.rows(text.grid(1)), decisions);
+        return new TextHead(text, guessed(TextHead.rows(text.grid(1))), 1, true);
+    }
+
+    /** The same for the rows of a sheet, of which the contract skips some. */
+    Frame withoutDeclaredHeader(List<Row> rows, int skipped, DatasetContract local) throws IOException {
+        Frame frame = Frame.of(rows, 0, 0);
+        return skipped == 0
+                        && !isOpen(Question.Kind.HEADER)
+                        && rows.get(0).filled() >= Math.min(2, frame.names().size())
+                        && beginsWithData(frame, local)
+                ? frame
+                : guessed(rows);
+    }
+
+    private boolean beginsWithData(Frame frame, DatasetContract local) {
+        RowShape.Fit fit = frame.shape()
+                .declared(new ColumnNames(local).matchWithPositions(frame.names(), true), local.columns())
+                .fit(frame.below().get(0));
+        return fit.good() > 0 || fit.bad() == 0 || (fit.bad() == 1 && decisions.neverWaits());
+    }
+
+    private Frame guessed(List<Row> rows) throws IOException {
+        Frame frame = GuessedHeader.find(rows, decisions);
         if (!frame.header().isEmpty()) {
             decisions.note(Message.of("reading.header")
                     .with("line", frame.firstLine())
                     .with("names", Decisions.listed(frame.names())));
         }
-        return new TextHead(text, frame, 1, true);
+        return frame;
     }
 }

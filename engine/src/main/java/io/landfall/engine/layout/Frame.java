@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Where the table begins among the first rows of a grid, and what its fields are called.
@@ -64,12 +65,20 @@ public record Frame(List<Row> titles, List<Row> header, List<Row> units, List<St
 
     /** The line after a row. */
     static long lineAfter(Row row) {
+        if (row.isOfSheet()) {
+            return row.line() + 1;
+        }
         return row.line()
                 + 1
                 + row.cells().stream()
                         .filter(cell -> cell.indexOf('\n') >= 0 || cell.indexOf('\r') >= 0)
                         .mapToLong(cell -> LINE_BREAK.matcher(cell).results().count())
                         .sum();
+    }
+
+    /** All of its rows. */
+    List<Row> rows() {
+        return Stream.of(titles, header, units, below).flatMap(List::stream).toList();
     }
 
     Frame withNames(List<String> others) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -74,6 +75,19 @@ final class LineAccount {
         add(span(Kind.BLANK, next, frame.bodyLine()));
         frame.titles().forEach(row -> count(row, row.filled() == 0 ? Kind.BLANK : Kind.TITLE));
         frame.units().forEach(row -> count(row, Kind.UNITS));
+    }
+
+    /** Counts lines, and keeps the first few. */
+    static LeftOut of(Kind kind, IntStream lines) {
+        int[] all = lines.toArray();
+        return new LeftOut(
+                kind,
+                all.length,
+                IntStream.of(all)
+                        .limit(LeftOut.MAX_NAMED)
+                        .asLongStream()
+                        .boxed()
+                        .toList());
     }
 
     private static LeftOut span(Kind kind, long from, long to) {

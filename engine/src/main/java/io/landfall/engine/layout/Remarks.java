@@ -32,6 +32,9 @@ final class Remarks {
             return false;
         }
         int filled = row.filled();
+        if (row.isBanner() && shape.used() > 2) {
+            return true;
+        }
         if (filled < shape.used()
                 && (row.text(0).endsWith(":") || (row.size() < shape.width() && filled <= 2 && isMarked(row)))) {
             return true;
@@ -58,6 +61,7 @@ final class Remarks {
         String text = row.texts().get(0);
         return MARK.matcher(text).lookingAt()
                 || text.contains(": ")
+                || row.texts().stream().anyMatch(cell -> cell.contains("____"))
                 || text.endsWith(":")
                 || Vocabulary.starts(Meaning.FOOTNOTE, text)
                 || TotalLabel.of(text) == TotalLabel.SURE;
@@ -76,6 +80,9 @@ final class Remarks {
     static boolean beginsFooter(Row row, RowShape shape, boolean isApart) {
         String text = row.texts().get(0);
         int words = Vocabulary.wordsOf(text).split(" ", -1).length;
+        if (row.isBanner() || (row.isOfSheet() && isApart && (shape.hasTypes() || isMarked(row)))) {
+            return true;
+        }
         if (couldBeData(row, shape)) {
             return row.filled() <= 2
                     && (isApart ? isMarked(row) || words >= 3 : shape.hasTypes() && isMarked(row) && row.filled() == 1);

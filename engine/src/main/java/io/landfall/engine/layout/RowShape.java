@@ -17,9 +17,14 @@ import java.util.stream.IntStream;
  *
  * @param kinds for each field
  * @param identifying the fields that say what a row is about: no numbers, and mostly filled
+ * @param used the number of fields with values
  */
-record RowShape(List<CellKind> kinds, List<Integer> identifying) {
+record RowShape(List<CellKind> kinds, List<Integer> identifying, int used) {
     private static final int MAX_EXAMPLES = 60;
+
+    RowShape(List<CellKind> kinds, List<Integer> identifying) {
+        this(kinds, identifying, kinds.size() - Collections.frequency(kinds, CellKind.EMPTY));
+    }
 
     /**
      * How a row fills the fields of numbers and times.
@@ -51,7 +56,7 @@ record RowShape(List<CellKind> kinds, List<Integer> identifying) {
             int times = 0;
             int filled = 0;
             for (Row row : examples) {
-                CellKind kind = CellKind.of(row.text(field));
+                CellKind kind = CellKind.of(row, field);
                 numbers += kind == CellKind.NUMBER ? 1 : 0;
                 times += kind == CellKind.TIME ? 1 : 0;
                 filled += kind == CellKind.EMPTY ? 0 : 1;
@@ -94,11 +99,6 @@ record RowShape(List<CellKind> kinds, List<Integer> identifying) {
         return kinds.size();
     }
 
-    /** The number of fields with values. */
-    int used() {
-        return width() - Collections.frequency(kinds, CellKind.EMPTY);
-    }
-
     boolean hasTypes() {
         return kinds.contains(CellKind.NUMBER) || kinds.contains(CellKind.TIME);
     }
@@ -109,7 +109,7 @@ record RowShape(List<CellKind> kinds, List<Integer> identifying) {
         int bad = 0;
         for (int field = 0; field < Math.min(width(), row.size()); field++) {
             CellKind wanted = kinds.get(field);
-            CellKind kind = wanted.isTyped() ? CellKind.of(row.text(field)) : CellKind.EMPTY;
+            CellKind kind = wanted.isTyped() ? CellKind.of(row, field) : CellKind.EMPTY;
             if (kind != CellKind.EMPTY) {
                 boolean fits = kind == wanted
                         || (wanted == CellKind.TIME
@@ -124,9 +124,14 @@ record RowShape(List<CellKind> kinds, List<Integer> identifying) {
     /** Whether a row has something like a value in a field of numbers or times. It may be a wrong one. */
     boolean hasValue(Row row) {
         for (int field = 0; field < Math.min(width(), row.size()); field++) {
+            if (!kinds.get(field).isTyped()) {
+                continue;
+            }
+            if (!row.type(field).isWritten()) {
+                return true;
+            }
             String text = row.text(field);
-            if (kinds.get(field).isTyped()
-                    && !text.isEmpty()
+            if (!text.isEmpty()
                     && Character.isDigit(text.charAt(0))
                     && Character.isDigit(text.charAt(text.length() - 1))
                     && text.indexOf(' ') < 0) {

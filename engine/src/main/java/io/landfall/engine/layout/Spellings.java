@@ -3,6 +3,7 @@ package io.landfall.engine.layout;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.dataset.ReadingRules.Percent;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -16,18 +17,19 @@ import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.TimeTypes;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.WrittenTime;
+import io.landfall.format.record.CellType;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Decides how each column of one file spells its values, by all of them together. */
@@ -36,7 +38,11 @@ final class Spellings {
     private final Decisions decisions;
     private final String scope;
     private final boolean asDeclared;
-    private final SortedMap<Integer, ColumnEvidence> fields = new TreeMap<>();
+    private final int[] read;
+    private final ColumnEvidence[] ofRead;
+
+    /** By the index of the column, in the order of the fields. */
+    private final Map<Integer, ColumnEvidence> fields = new LinkedHashMap<>();
 
     /**
      * Starts without rows.
@@ -48,17 +54,22 @@ final class Spellings {
         this.decisions = terms.decisions();
         this.scope = scope;
         this.asDeclared = asDeclared;
-        for (int field = 0; field < columnOfField.length; field++) {
-            if (columnOfField[field] >= 0) {
-                Column column = contract.columns().get(columnOfField[field]);
-                fields.put(field, new ColumnEvidence(column, terms.declared().apply(column), !decisions.neverWaits()));
-            }
+        this.read = IntStream.range(0, columnOfField.length)
+                .filter(field -> columnOfField[field] >= 0)
+                .toArray();
+        this.ofRead = new ColumnEvidence[read.length];
+        for (int i = 0; i < read.length; i++) {
+            Column column = contract.columns().get(columnOfField[read[i]]);
+            ofRead[i] = fields.computeIfAbsent(
+                    columnOfField[read[i]],
+                    any -> new ColumnEvidence(column, terms.declared().apply(column), !decisions.neverWaits()));
         }
     }
 
     void add(Row row) {
-        fields.forEach((field, evidence) ->
-                evidence.add(field < row.size() ? row.cells().get(field) : ""));
+        for (int i = 0; i < read.length; i++) {
+            ofRead[i].add(row, read[i]);
+        }
     }
 
     /** The spellings of the columns that need one, by their names. */
@@ -72,9 +83,14 @@ final class Spellings {
         Set<String> missing = new TreeSet<>();
         for (ColumnEvidence evidence : fields.values()) {
             Column column = evidence.column;
+            if (evidence.cells.isAll(CellType.FORMULA)) {
+                throw new UnreadableFileException(
+                        "formulas",
+                        Message.of("sheet.formula-column").with("column", Decisions.shown(column.source())));
+            }
             Optional<Spelling> spelling = switch (CellKind.of(column.type())) {
                 case NUMBER -> ofNumbers(evidence, signs);
-                case TIME -> ofTimes(evidence, orders);
+                case TIME -> withCells(evidence, ofTimes(evidence, orders));
                 case TEXT, EMPTY -> ofWords(evidence);
             };
             if (spelling.isPresent()) {
@@ -121,7 +137,10 @@ final class Spellings {
                 : column.type() instanceof ColumnType.Int64
                         ? signs.ofIntegers(numbers, column.source(), holds ? declared : "")
                         : signs.of(numbers, column.source(), holds ? declared : "");
-        if (!evidence.hasOthers()
+        boolean hasPercentCells = evidence.cells.has(CellType.PERCENT)
+                && (!decisions.neverWaits() || contract.reading().percents().containsKey(column.name()));
+        if (!hasPercentCells
+                && !evidence.hasOthers()
                 && evidence.missing.isEmpty()
                 && (sign.isEmpty() || sign.equals(declared))
                 && (numbers.percent().isEmpty()
@@ -135,7 +154,7 @@ final class Spellings {
                 "",
                 currency(column, numbers.currencies()),
                 List.copyOf(evidence.missing),
-                numbers.percent().isEmpty() ? List.of() : List.of(percent(column, numbers.percent()))));
+                numbers.percent().isEmpty() && !hasPercentCells ? List.of() : List.of(percent(evidence))));
     }
 
     /** Amounts in different currencies must not be added up. */
@@ -158,12 +177,21 @@ final class Spellings {
         return currency;
     }
 
-    private Trait percent(Column column, String example) throws UnreadableFileException {
+    private Trait percent(ColumnEvidence evidence) throws UnreadableFileException {
+        Column column = evidence.column;
+        String example = evidence.numbers.percent().isEmpty() ? "12%" : evidence.numbers.percent();
         Percent scale = contract.reading().percents().get(column.name());
-        if (scale != null
-                || (column.source() + column.unit().orElse("")).contains("%")
-                || contract.csv().numberSymbols().contains("%")) {
+        if (scale != null) {
             return scale == Percent.FRACTION ? Trait.PERCENT_FRACTION : Trait.PERCENT_POINTS;
+        }
+        boolean hasCells = evidence.cells.has(CellType.PERCENT);
+        if (hasCells && contract.format().hasSheets() && contract.reading().mode() == Mode.COMPATIBLE) {
+            return Trait.PERCENT_FRACTION;
+        }
+        if (!hasCells
+                && ((column.source() + column.unit().orElse("")).contains("%")
+                        || contract.csv().numberSymbols().contains("%"))) {
+            return Trait.PERCENT_POINTS;
         }
         return Trait.valueOf(decisions.decide(new Question(
                 Question.Kind.PERCENT,
@@ -214,6 +242,33 @@ final class Spellings {
                 "",
                 List.copyOf(evidence.missing),
                 evidence.hasSerials() ? List.of(Trait.SERIAL_DATES) : List.of()));
+    }
+
+    /** Date cells are passed on in ISO 8601, unless a rule of the column is about their text, or its format is at least as exact. */
+    private static Optional<Spelling> withCells(ColumnEvidence evidence, Optional<Spelling> ofTexts) {
+        if (!evidence.cells.hasTimes()) {
+            return ofTexts;
+        }
+        Column column = evidence.column;
+        Spelling texts = ofTexts.orElse(Spelling.of(List.of(), List.of()));
+        String iso = TimeTypes.iso(column.type());
+        String format = texts.format().isEmpty() ? TimeTypes.format(column.type()) : texts.format();
+        if (column.pattern().isPresent()
+                || !column.allowed().isEmpty()
+                || format.startsWith("epoch")
+                || format.equals(iso + ".SSS")) {
+            return Optional.of(texts);
+        }
+        return Optional.of(new Spelling(
+                "",
+                texts.order(),
+                format.equals(iso) || format.startsWith(iso + ColumnType.OR)
+                        ? texts.format()
+                        : iso + ColumnType.OR + format,
+                "",
+                texts.missing(),
+                Stream.concat(texts.traits().stream(), Stream.of(Trait.ISO_CELLS))
+                        .toList()));
     }
 
     private Optional<Spelling> ofWords(ColumnEvidence evidence) {

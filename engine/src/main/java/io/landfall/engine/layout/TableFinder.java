@@ -36,6 +36,13 @@ public final class TableFinder {
      */
     public record Terms(DatasetContract contract, Decisions decisions, Function<Column, Predicate<String>> declared) {}
 
+    /** A frame with its rows of units, and the column of each field. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Columns(Frame frame, int[] ofField) {}
+
+    /** What a text or a sheet is like above its body; see {@link TextHead}. */
+    private record Source(int entry, Syntax syntax, long firstLine, boolean asDeclared) {}
+
     /** A text whose columns are known. */
     public static final class Matched {
         private final TextHead head;
@@ -82,9 +89,16 @@ public final class TableFinder {
     /** Finds the head of a text and its columns. The first bytes are enough. */
     public Matched match(TextSource.Bytes bytes) throws IOException {
         TextHead head = DeclaredHead.find(bytes, contract, decisions);
-        Frame frame = head.frame();
+        Columns columns = match(head.frame());
+        return new Matched(
+                new TextHead(head.text(), columns.frame(), head.firstLine(), head.asDeclared()), columns.ofField());
+    }
+
+    private Columns match(Frame found) throws IOException {
+        Frame frame = found;
         int[] columnOfField =
                 names.matchWithPositions(frame.names(), decisions.neverWaits() || isInPlace(frame.names()));
+        CrossTable.match(contract, frame, columnOfField);
         if (!frame.header().isEmpty()
                 && frame.units().isEmpty()
                 && !frame.below().isEmpty()) {
@@ -95,7 +109,7 @@ public final class TableFinder {
             frame = frame.withUnits(Math.max(UnitRows.count(frame.below(), shape), isDeclared ? 1 : 0));
         }
         new ColumnMatch(contract, names, frame, columnOfField, decisions).settle(true);
-        return new Matched(new TextHead(head.text(), frame, head.firstLine(), head.asDeclared()), columnOfField);
+        return new Columns(frame, columnOfField);
     }
 
     /** Whether each column with a position has its header there. */
@@ -115,10 +129,36 @@ public final class TableFinder {
      */
     public Table ofText(int entry, Matched matched, Grid body, LeftOut blank, boolean sampled) throws IOException {
         TextHead head = matched.head;
-        Frame frame = head.frame();
-        RowShape shape = frame.shape().declared(matched.columnOfField, contract.columns());
+        return ofGrid(
+                new Source(entry, head.text().syntax(), head.firstLine(), head.asDeclared()),
+                new Columns(head.frame(), matched.columnOfField),
+                body,
+                blank,
+                sampled);
+    }
+
+    /** The layout of a table on a sheet. */
+    Table ofSheet(int entry, SheetHead head) throws IOException {
+        Columns columns = match(head.frame());
+        Syntax syntax = Syntax.ofRecords(Syntax.Kind.SHEET, head.sheet().name(), List.of());
+        Table table = ofGrid(
+                new Source(entry, syntax, 1, contract.format().hasSheets()),
+                columns,
+                head.with(columns.frame()).body(),
+                LineAccount.of(
+                        LeftOut.Kind.BLANK,
+                        head.sheet().emptyLines(columns.frame().bodyLine())),
+                false);
+        return table.withFields(head.onSheet(table.fields()));
+    }
+
+    private Table ofGrid(Source head, Columns columns, Grid body, LeftOut blank, boolean sampled) throws IOException {
+        Frame frame = columns.frame();
+        RowShape shape = frame.shape().declared(columns.ofField(), contract.columns());
         Row[] trailer = {new Row(0, List.of())};
-        Grid records = contract.csv().trailer().isEmpty() ? body : withoutLast(body, trailer);
+        Grid records = contract.csv().trailer().isEmpty() || head.syntax().kind() == Syntax.Kind.SHEET
+                ? body
+                : withoutLast(body, trailer);
         BodyRows.Sorted sorted = BodyRows.sort(records, frame, shape, decisions, sampled);
         sorted.account().above(frame, head.firstLine());
         sorted.account().add(blank);
@@ -129,8 +169,8 @@ public final class TableFinder {
         sorted.account().notes(declaredLines(frame)).forEach(decisions::note);
         sorted.total().filter(any -> !sampled).map(Findings::inWords).ifPresent(decisions::note);
         Lines lines = sorted.account().lines(frame);
-        RowLengths lengths = new RowLengths(frame, shape, matched.columnOfField, contract.columns());
-        Spellings spellings = new Spellings(terms, matched.columnOfField, frame.scope(), head.asDeclared());
+        RowLengths lengths = new RowLengths(frame, shape, columns.ofField(), contract.columns());
+        Spellings spellings = new Spellings(terms, columns.ofField(), frame.scope(), head.asDeclared());
         without(records, lines).read(row -> {
             lengths.add(row);
             if (!row.misquoted()
@@ -140,16 +180,17 @@ public final class TableFinder {
             }
             return true;
         });
-        char delimiter = head.text().syntax().delimiter();
-        return new Table(
-                entry,
-                head.text().syntax(),
+        char delimiter = head.syntax().delimiter();
+        Table table = new Table(
+                head.entry(),
+                head.syntax(),
                 lines,
-                lengths.fields(matched.columnOfField, decisions),
+                lengths.fields(columns.ofField(), decisions),
                 spellings.decide(
                         delimiter == ',' || (delimiter != ';' && contract.csv().decimalSeparator() == '.')),
                 sorted.total(),
                 sampled);
+        return CrossTable.pinned(contract, frame, table);
     }
 
     private static Grid withoutLast(Grid body, Row[] last) {
@@ -197,6 +238,9 @@ public final class TableFinder {
             int entry, Syntax syntax, List<String> found, boolean hasSchema, Function<Table, Grid> records)
             throws IOException {
         Frame frame = new Frame(List.of(), List.of(), List.of(), found, List.of());
+        if (contract.reading().unpivot().isPresent()) {
+            throw ColumnMatch.otherTable(contract, found);
+        }
         int[] columnOfField = names.match(found);
         new ColumnMatch(contract, names, frame, columnOfField, decisions).settle(hasSchema);
         Map<String, String> sources = new HashMap<>();

@@ -42,8 +42,7 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
         return new TextHead(text, frame(text.grid(1), decisions), 1, false);
     }
 
-    /** Finds the frame of any grid without a contract. */
-    public static Frame frame(Grid grid, Decisions decisions) throws IOException {
+    private static Frame frame(Grid grid, Decisions decisions) throws IOException {
         return UnnamedField.settle(GuessedHeader.find(rows(grid), decisions), List.of(), decisions);
     }
 
@@ -71,7 +70,8 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
         }
     }
 
-    static String charset(TextSource.Bytes bytes, String declared, List<String> words, Decisions decisions)
+    /** The charset of a text, by a question if several fit. */
+    public static String charset(TextSource.Bytes bytes, String declared, List<String> words, Decisions decisions)
             throws IOException {
         List<String> candidates;
         try (InputStream in = bytes.open()) {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
 
 /**
  * Recognises totals and subtotals. A label alone makes none: the row lacks what identifies the others, or its numbers are
@@ -65,12 +66,15 @@ final class Totals {
 
     /** Whether a row may be a total, so that sums are needed. */
     static boolean isCandidate(Row row, RowShape shape) {
-        return lacksIdentity(row, shape) || labelField(row) >= 0;
+        return row.hasSum() || lacksIdentity(row, shape) || labelField(row) >= 0;
     }
 
     /** Whether a row has one identifying cell at most, and lacks others. */
     static boolean lacksIdentity(Row row, RowShape shape) {
-        int identified = identified(row, shape, -1);
+        int identified = 0;
+        for (int i = 0; i < shape.identifying().size() && identified <= 1; i++) {
+            identified += identifies(row, shape.identifying().get(i)) ? 1 : 0;
+        }
         return identified <= 1 && identified < shape.identifying().size();
     }
 
@@ -78,7 +82,8 @@ final class Totals {
     static int labelField(Row row) {
         int found = -1;
         for (int field = 0; field < row.size(); field++) {
-            TotalLabel label = TotalLabel.of(row.cells().get(field));
+            TotalLabel label =
+                    row.type(field).isWritten() ? TotalLabel.of(row.cells().get(field)) : TotalLabel.NONE;
             if (label == TotalLabel.SURE) {
                 return field;
             }
@@ -87,14 +92,19 @@ final class Totals {
         return found;
     }
 
-    /** Forms put a dash or a cross where a total has no value. */
     private static int identified(Row row, RowShape shape, int except) {
-        int filled = 0;
-        for (int field : shape.identifying()) {
-            String text = row.text(field);
-            filled += field == except || (text.length() <= 1 && "-–—xXхХ×".contains(text)) ? 0 : 1;
+        return (int) shape.identifying().stream()
+                .filter(field -> field != except && identifies(row, field))
+                .count();
+    }
+
+    /** Forms put a dash or a cross where a total has no value. */
+    private static boolean identifies(Row row, int field) {
+        if (!row.type(field).isWritten()) {
+            return true;
         }
-        return filled;
+        String text = row.text(field);
+        return text.length() > 1 || !"-–—xXхХ×".contains(text);
     }
 
     /** Adds a row of data. */
@@ -104,7 +114,7 @@ final class Totals {
         boolean isShifted = row.misquoted() || row.extent() > shape.width();
         for (int field = 0; field < sums.length && !sampled; field++) {
             if (shape.kinds().get(field) == CellKind.NUMBER) {
-                sums[field] = isShifted || field >= row.size()
+                sums[field] = isShifted || row.type(field).isFaulty() || field >= row.size()
                         ? sums[field].plus(ColumnSum.UNREADABLE)
                         : sums[field].plus(row.text(field));
             }
@@ -129,7 +139,13 @@ final class Totals {
         SortedMap<Integer, String> numbers = shape.numbers(row);
         int field = labelField(row);
         if (numbers.isEmpty()) {
-            return false;
+            return rows > 0
+                    && (row.hasSum()
+                            || (field >= 0
+                                    && lacksIdentity(row, shape)
+                                    && IntStream.range(0, row.size())
+                                            .anyMatch(each -> row.type(each).isFaulty())))
+                    && found(row, Verdict.UNCHECKED);
         }
         int others = shape.identifying().size() - (shape.identifying().contains(field) ? 1 : 0);
         int identified = identified(row, shape, field);
@@ -143,6 +159,7 @@ final class Totals {
                                                 .get(Math.min(field, sums.length - 1))
                                                 .isTyped()
                                         || isLarge(numbers)));
+        isClaimed |= row.hasSum();
         if (sampled || rows == 0) {
             return takeUnchecked(row, isClaimed || (sampled && field < 0 && identified == 0));
         }

@@ -10,6 +10,9 @@ final class UnitRows {
     private static final int MAX_ROWS = 3;
     private static final int MAX_UNIT_LENGTH = 16;
 
+    /** Statistical forms give letters to the columns that name a row. */
+    private static final List<String> LETTERS = List.of("А", "Б", "В", "Г");
+
     private UnitRows() {}
 
     /** How many of the first rows are such. */
@@ -23,7 +26,8 @@ final class UnitRows {
 
     static boolean matches(Row row, RowShape shape) {
         if (isNumbering(row)) {
-            return shape.identifying().stream().anyMatch(field -> field < row.size()) && shape.hasTypes();
+            return shape.identifying().stream().anyMatch(field -> !row.isBlank(field))
+                    && (shape.hasTypes() || row.isOfSheet());
         }
         int known = 0;
         int unknown = 0;
@@ -34,7 +38,7 @@ final class UnitRows {
             if (kind == CellKind.EMPTY || text.equals("1")) {
                 continue;
             }
-            if (kind != CellKind.TEXT) {
+            if (kind != CellKind.TEXT || row.type(field).isFaulty()) {
                 return false;
             }
             boolean isUnit = Vocabulary.isUnit(text) || text.matches("[\\[(].*[])]");
@@ -56,8 +60,15 @@ final class UnitRows {
 
     /** Whether a row is 1, 2, 3 and so on. */
     static boolean isNumbering(Row row) {
-        int extent = row.extent();
-        return extent >= 3
-                && IntStream.range(0, extent).allMatch(field -> row.text(field).equals(String.valueOf(field + 1)));
+        List<String> cells = row.isOfSheet()
+                ? row.texts()
+                : IntStream.range(0, row.extent()).mapToObj(row::text).toList();
+        int letters = (int) IntStream.range(0, Math.min(cells.size(), LETTERS.size()))
+                .takeWhile(field -> cells.get(field).equals(LETTERS.get(field)))
+                .count();
+        return cells.size() >= 3
+                && cells.size() - letters >= 2
+                && IntStream.range(letters, cells.size())
+                        .allMatch(field -> cells.get(field).equals(String.valueOf(field - letters + 1)));
     }
 }

@@ -110,7 +110,7 @@ public record RangeContext(
             }
         }
         for (int column = 0; column < present.length; column++) {
-            present[column] |= contract.columns().get(column).fromName().isPresent();
+            present[column] |= !contract.reading().hasField(contract.columns().get(column));
         }
         return present;
     }
@@ -126,6 +126,11 @@ public record RangeContext(
     /** The layout of the range's table; empty if it is read as its contract declares. */
     public Optional<Table> table() {
         return file.layout().map(layout -> layout.tables().get(range.entry()));
+    }
+
+    /** The name of the range's sheet; empty if it has none. */
+    public String sheet() {
+        return table().map(table -> table.syntax().sheet()).orElse("");
     }
 
     /** The charset of the untouched bytes. */

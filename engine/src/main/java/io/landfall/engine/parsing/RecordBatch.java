@@ -4,6 +4,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.format.record.RecordSink;
 import io.landfall.format.text.EightBytes;
 import java.util.Arrays;
+import java.util.function.Supplier;
 
 /** Lays the records of a {@link io.landfall.format.record.RecordReader} out as a batch. */
 final class RecordBatch implements RecordSink {
@@ -50,6 +51,17 @@ final class RecordBatch implements RecordSink {
     @Override
     public void malformed(long recordLine, String rule, Message reason, byte[] raw, int offset, int length) {
         batch.endMalformed(append(raw, offset, length), length, fields, rule, reason, lineBefore + recordLine);
+    }
+
+    @Override
+    public void end(Supplier<String> raw) {
+        batch.raw(raw);
+        batch.endRow(0, 0, fields, line);
+    }
+
+    @Override
+    public void fault(int field, Message reason) {
+        batch.fault(field, reason);
     }
 
     /** The batch, with everything in its place. */

@@ -3,13 +3,17 @@ package io.landfall.engine.parsing;
 import io.landfall.contract.message.Message;
 import io.landfall.format.csv.FieldSink;
 import io.landfall.format.text.EightBytes;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rows as slices of the bytes that they were read from: for each column of the contract the place of every row's field.
@@ -33,6 +37,13 @@ public final class SliceBatch implements FieldSink {
     private final int[] fieldCounts;
     private final long[] lines;
     private final Map<Integer, Malformed> malformed = new HashMap<>();
+
+    /** Why cells of a sheet have no value, by row and column. */
+    private final Map<Integer, Map<Integer, Message>> faults = new HashMap<>();
+
+    /** The raw texts of the rows of a sheet, which are made on demand. */
+    private final List<@Nullable Supplier<String>> raws = new ArrayList<>();
+
     private long firstRow;
     private int capacity;
     private int rows;
@@ -108,6 +119,49 @@ public final class SliceBatch implements FieldSink {
         endRow(recordStart, recordLength, fields, line);
     }
 
+    /** Marks a field of the current row whose text stands for no value. */
+    void fault(int column, Message reason) {
+        faults.computeIfAbsent(rows, any -> new HashMap<>()).put(column, reason);
+    }
+
+    /** Sets the raw text of the current row. */
+    void raw(Supplier<String> text) {
+        while (raws.size() < rows) {
+            raws.add(null);
+        }
+        raws.add(text);
+    }
+
+    /** Takes a field from a batch whose bytes this one begins with. */
+    void copyField(int column, SliceBatch source, int sourceColumn, int row) {
+        slices[column][rows] = source.slices[sourceColumn][row];
+        source.fault(row, sourceColumn).ifPresent(reason -> fault(column, reason));
+    }
+
+    /** Ends the current row like one of such a batch. */
+    void endLike(SliceBatch source, int row) {
+        source.raw(row).ifPresent(this::raw);
+        Optional.ofNullable(source.malformed.get(row)).ifPresent(why -> malformed.put(rows, why));
+        endRow(source.recordStarts[row], source.recordLengths[row], source.fieldCounts[row], source.lines[row]);
+    }
+
+    /** The raw text of a record that is not in {@link #data}. */
+    public Optional<Supplier<String>> raw(int row) {
+        return row < raws.size() ? Optional.ofNullable(raws.get(row)) : Optional.empty();
+    }
+
+    /** Why a field has no value, although it has a text. */
+    public Optional<Message> fault(int row, int column) {
+        return faults.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(faults.getOrDefault(row, Map.of()).get(column));
+    }
+
+    /** The rows that may have such fields. */
+    public Set<Integer> faultyRows() {
+        return faults.keySet();
+    }
+
     /** Puts the bytes in place that the slices of a batch point into, where they came together row by row. */
     void become(byte[] bytes) {
         data = bytes;
@@ -132,6 +186,11 @@ public final class SliceBatch implements FieldSink {
             fieldCounts[row.getKey()] = context.fields();
             for (int column = 0; column < columns; column++) {
                 byte[] field = row.getValue().get(column);
+                int start = start(column, row.getKey());
+                if (fault(row.getKey(), column).isPresent()
+                        && !Arrays.equals(field, 0, field.length, data, start, start + length(column, row.getKey()))) {
+                    Objects.requireNonNull(faults.get(row.getKey())).remove(column);
+                }
                 System.arraycopy(field, 0, all, end, field.length);
                 slices[column][row.getKey()] = ((long) end << Integer.SIZE) | field.length;
                 end += field.length;

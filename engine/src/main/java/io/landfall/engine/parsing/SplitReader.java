@@ -6,12 +6,15 @@ import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.reading.Table;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.HdfsStream;
+import io.landfall.engine.layout.SkippedLines;
 import io.landfall.engine.manifest.Corrections;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.manifest.Manifest.FileRange;
 import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
 import io.landfall.format.csv.TextSource;
+import io.landfall.format.sheet.RecentBooks;
+import io.landfall.format.sheet.SheetRecords;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.Original;
@@ -75,15 +78,37 @@ public final class SplitReader implements BatchReader {
         RawCopy copy = context.file().raw().orElseThrow(NoSuchElementException::new);
         if (context.isAsItLies()) {
             long start = copy.offset() + context.range().start();
-            return new DelimitedReader(context, stream(copy.path()).from(start), pool);
+            return Unpivoted.of(
+                    context,
+                    pool,
+                    wide -> new DelimitedReader(wide, stream(copy.path()).from(start), pool));
         }
-        return open(context, container(context.file(), copy), pool);
+        Container content = container(context.file(), copy);
+        BatchReader rows = open(context, content, pool);
+        if (context.isLastOfFile()) {
+            RecentBooks.forget(content);
+        }
+        return rows;
     }
 
     /** Opens a range of a file that is read through its container. */
     static BatchReader open(RangeContext context, Container container, BatchPool pool) throws IOException {
+        return Unpivoted.of(context, pool, wide -> records(wide, container, pool));
+    }
+
+    private static BatchReader records(RangeContext context, Container container, BatchPool pool) throws IOException {
         int entry = context.file().entries().get(context.range().entry()).number();
         Optional<Table> table = context.table();
+        if (table.isPresent() && context.format().hasSheets()) {
+            return new TableReader(
+                    context,
+                    SheetRecords.open(
+                            Formats.book(context.format(), container, entry),
+                            context.contract(),
+                            table.get(),
+                            context.columnOfField(),
+                            new SkippedLines(table.get().lines().skipped())::contains));
+        }
         if (!context.isDelimited()) {
             return new TableReader(
                     context,

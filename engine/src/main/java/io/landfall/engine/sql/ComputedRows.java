@@ -174,7 +174,12 @@ final class ComputedRows {
                 List<Fault> faults = next.faults();
                 OfRange range = ranges.get(range(number));
                 int row = (int) (number - batch.firstRow());
-                RejectedRow reject = new RejectedRow(number, batch.line(row), faults, texts.record(batch, row));
+                RejectedRow reject = new RejectedRow(
+                        number,
+                        batch.line(row),
+                        faults,
+                        texts.record(batch, row),
+                        batch.context().sheet());
                 range.rejected++;
                 range.rejectsByRule.merge(reject.key(), 1L, Long::sum);
                 if (first.size() < 2 * FIRST) {

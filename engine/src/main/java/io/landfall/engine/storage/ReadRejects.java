@@ -46,6 +46,6 @@ public final class ReadRejects {
         Fault fault =
                 new Fault(row.getString("column", 0), row.getString("rule", 0), row.getString("value", 0), reason(row));
         return new RejectedRow(
-                row.getLong(PartSchema.ROW, 0), row.getLong("line", 0), List.of(fault), row.getString("raw", 0));
+                row.getLong(PartSchema.ROW, 0), row.getLong("line", 0), List.of(fault), row.getString("raw", 0), "");
     }
 }

@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
  * @param line line number of its start, from 1
  * @param faults the rules that it breaks, in the order of the columns; at least one
  * @param raw the whole record as it is in the file
+ * @param sheet the name of its sheet; empty if it has none
  */
-public record RejectedRow(long row, long line, List<Fault> faults, String raw) {
+public record RejectedRow(long row, long line, List<Fault> faults, String raw, String sheet) {
 
     /** Copies the list. */
     public RejectedRow {
@@ -67,9 +68,15 @@ public record RejectedRow(long row, long line, List<Fault> faults, String raw) {
 
     /** What is wrong with the row, for its sender. */
     public Message coded() {
-        return faults.size() == 1
+        Message reason = faults.size() == 1
                 ? first().reason()
                 : Message.all(faults.stream().map(Fault::reason).toList());
+        return sheet.isEmpty()
+                ? reason
+                : Message.of("sheet.row")
+                        .with("sheet", sheet)
+                        .with("line", line)
+                        .with("reason", reason);
     }
 
     /** The same in English. */

@@ -1,6 +1,7 @@
 package io.landfall.engine.validation;
 
 import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.engine.parsing.SliceBatch;
 import java.nio.charset.Charset;
 import java.util.Arrays;
@@ -19,7 +20,7 @@ public final class RowTexts {
 
     /** The whole record as it is written. */
     public String record(SliceBatch batch, int row) {
-        return texts.lenient(batch.data(), batch.recordStart(row), batch.recordLength(row));
+        return texts.record(batch, row);
     }
 
     /** The texts of the contract's columns; of a row without fields they are empty. */
@@ -35,6 +36,12 @@ public final class RowTexts {
                 found[column] = texts.lenient(text, 0, text.length);
             }
         }
+        DatasetContract contract = batch.context().contract();
+        contract.reading()
+                .unpivot()
+                .map(cross -> contract.indexOf(cross.period()))
+                .ifPresent(column -> found[column] =
+                        texts.lenient(batch.data(), batch.start(column, row), batch.length(column, row)));
         return List.of(found);
     }
 }

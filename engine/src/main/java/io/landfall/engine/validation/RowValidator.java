@@ -112,6 +112,7 @@ public final class RowValidator {
             ColumnVector vector = scratch.columns.get(c);
             vector.begin(batch.rows(), batch.data());
             if (present[c]) {
+                checkFaults(batch, c);
                 checks.get(c).check(batch, c, vector, broken);
             } else {
                 vector.markAllMissing();
@@ -119,6 +120,14 @@ public final class RowValidator {
         }
         keys.check(batch, scratch.columns, broken);
         return typed(batch);
+    }
+
+    private void checkFaults(SliceBatch batch, int column) {
+        for (int row : batch.faultyRows()) {
+            if (!broken.contains(row) && batch.fault(row, column).isPresent()) {
+                broken.add(row, column, "type");
+            }
+        }
     }
 
     private static void checkShape(SliceBatch batch, int fields, RowViolations broken) {
@@ -164,8 +173,7 @@ public final class RowValidator {
     }
 
     private RejectedRow rejected(SliceBatch batch, int row, Violation broken) {
-        String raw =
-                shortened(texts.lenient(batch.data(), batch.recordStart(row), batch.recordLength(row)), MAX_RAW_CHARS);
+        String raw = shortened(texts.record(batch, row), MAX_RAW_CHARS);
         long number = batch.firstRow() + row;
         if (broken.isWholeRow()) {
             Message reason = switch (broken.rule()) {
@@ -175,18 +183,26 @@ public final class RowValidator {
                 default -> batch.malformedReason(row);
             };
             String value = broken.rule().equals(COLUMNS) ? String.valueOf(batch.fieldCount(row)) : "";
-            return new RejectedRow(number, batch.line(row), List.of(new Fault("", broken.rule(), value, reason)), raw);
+            return new RejectedRow(
+                    number,
+                    batch.line(row),
+                    List.of(new Fault("", broken.rule(), value, reason)),
+                    raw,
+                    batch.context().sheet());
         }
         List<Fault> faults = new ArrayList<>();
         faults.add(fault(batch, row, broken.column(), broken.rule()));
         boolean[] present = batch.context().present();
         for (int c = broken.column() + 1; c < checks.size() && faults.size() < MOST_FAULTS; c++) {
-            String rule = present[c] ? checks.get(c).brokenRule(batch, c, row) : ColumnRules.HOLDS;
+            String rule = batch.fault(row, c).isPresent()
+                    ? "type"
+                    : present[c] ? checks.get(c).brokenRule(batch, c, row) : ColumnRules.HOLDS;
             if (!rule.equals(ColumnRules.HOLDS)) {
                 faults.add(fault(batch, row, c, rule));
             }
         }
-        return new RejectedRow(number, batch.line(row), faults, raw);
+        return new RejectedRow(
+                number, batch.line(row), faults, raw, batch.context().sheet());
     }
 
     private Fault fault(SliceBatch batch, int row, int index, String rule) {
@@ -196,7 +212,7 @@ public final class RowValidator {
         Message reason = rule.equals(UniqueKeys.RULE)
                 ? keys.reason(row)
                 : new RejectionMessages(columns.get(index).dialect()).of(column, rule, value);
-        return new Fault(column.name(), rule, value, reason);
+        return new Fault(column.name(), rule, value, batch.fault(row, index).orElse(reason));
     }
 
     private static String shortened(String text, int limit) {

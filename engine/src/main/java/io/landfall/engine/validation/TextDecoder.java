@@ -1,5 +1,6 @@
 package io.landfall.engine.validation;
 
+import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.format.text.EightBytes;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -7,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 
 /**
  * Converts text from a file's charset to UTF-8. ASCII is copied unchanged, because it is the same in all supported
@@ -52,5 +54,12 @@ final class TextDecoder {
     /** Decodes a text for messages, with replacement characters for invalid bytes. */
     String lenient(byte[] bytes, int start, int length) {
         return new String(bytes, start, length, charset);
+    }
+
+    /** The whole record as it is written. */
+    String record(SliceBatch batch, int row) {
+        return batch.raw(row)
+                .map(Supplier::get)
+                .orElseGet(() -> lenient(batch.data(), batch.recordStart(row), batch.recordLength(row)));
     }
 }

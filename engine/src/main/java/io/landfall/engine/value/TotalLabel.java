@@ -1,9 +1,11 @@
 package io.landfall.engine.value;
 
 import io.landfall.engine.value.Vocabulary.Meaning;
+import java.util.BitSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** How strongly a cell says that its row is a total. */
@@ -23,6 +25,11 @@ public enum TotalLabel {
             .map(label -> label.split("[ -]", -1)[0])
             .collect(Collectors.toUnmodifiableSet());
 
+    /** Hashes of their first and last three letters. */
+    private static final BitSet EDGES = FIRST_WORDS.stream()
+            .flatMapToInt(word -> IntStream.of(edge(word, 0), edge(word, word.length() - 3)))
+            .collect(BitSet::new, BitSet::set, BitSet::or);
+
     /** The words of which a label starts or ends with one, in lower case. */
     public static Set<String> words() {
         return FIRST_WORDS;
@@ -30,7 +37,7 @@ public enum TotalLabel {
 
     /** Judges a cell. */
     public static TotalLabel of(String cell) {
-        if (cell.length() > MAX_LENGTH) {
+        if (cell.length() > MAX_LENGTH || !mayHaveLabel(cell)) {
             return NONE;
         }
         String first = word(cell, 0, 1);
@@ -47,6 +54,24 @@ public enum TotalLabel {
                         || Vocabulary.is(Meaning.SURE_TOTAL, last)
                 ? POSSIBLE
                 : NONE;
+    }
+
+    /** Rules out most cells without making a string. */
+    private static boolean mayHaveLabel(String cell) {
+        int last = cell.length() - 1;
+        return last >= 2
+                && (!Character.isLetterOrDigit(cell.charAt(0))
+                        || !Character.isLetterOrDigit(cell.charAt(last))
+                        || EDGES.get(edge(cell, 0))
+                        || EDGES.get(edge(cell, last - 2)));
+    }
+
+    private static int edge(String text, int at) {
+        int hash = 0;
+        for (int i = at; i < at + 3; i++) {
+            hash = 31 * hash + Character.toLowerCase(text.charAt(i));
+        }
+        return hash & 0xFFFF;
     }
 
     /** The outermost word at one end. */

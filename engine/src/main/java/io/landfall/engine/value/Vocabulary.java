@@ -41,6 +41,8 @@ public final class Vocabulary {
         NO,
         UNIT,
         WEEKDAY,
+        SUMMARY,
+        PERIOD,
         CODE,
         DOTTED_CODE,
         ITEM,

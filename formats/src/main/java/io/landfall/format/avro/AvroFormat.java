@@ -27,7 +27,7 @@ public final class AvroFormat implements Format {
     }
 
     @Override
-    public boolean recognises(Container container, String head) {
+    public boolean recognises(Container.Document document, String head) {
         return head.startsWith("Obj\001");
     }
 

@@ -18,6 +18,8 @@ import java.io.PushbackInputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 
@@ -28,27 +30,43 @@ import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
  * closes them.
  */
 public final class Container implements Closeable {
-    /** Number of bytes that are needed to detect the kind. */
-    private static final int HEAD = 512;
+    /** Number of bytes that are needed to detect the kind and the format. */
+    private static final int HEAD = 1_024;
 
     /** 128 MB, zstd's own default limit. */
     private static final int ZSTD_WINDOW_LOG = 27;
 
-    private static final String PACKAGE_LIST = "[Content_Types].xml";
-
     private final Original original;
     private final ContentLimits limits;
     private final Kind kind;
-    private final boolean office;
+    private final Document document;
+    private final byte[] firstBytes;
     private final List<Member> members;
     private final List<Closeable> opened = new ArrayList<>();
+    private Closeable attachment = () -> {};
 
-    private Container(Original original, ContentLimits limits, Kind kind, boolean office, List<Member> members) {
+    private Container(
+            Original original,
+            ContentLimits limits,
+            Kind kind,
+            Document document,
+            byte[] firstBytes,
+            List<Member> members) {
         this.original = original;
         this.limits = limits;
         this.kind = kind;
-        this.office = office;
+        this.document = document;
+        this.firstBytes = firstBytes;
         this.members = List.copyOf(members);
+    }
+
+    /** The kinds of office documents, which are archives themselves. */
+    public enum Document {
+        NONE,
+        OPEN_XML,
+        OPEN_DOCUMENT,
+        /** The compound file of Office 97, and of every encrypted document of Microsoft's. */
+        COMPOUND
     }
 
     /** The outer format of a file. */
@@ -63,7 +81,7 @@ public final class Container implements Closeable {
         BZIP2,
         /** A zip archive. */
         ZIP,
-        /** An unsupported archive or document: 7z, rar, xz, lz4, tar, or an old binary Office document. */
+        /** An unsupported archive (7z, rar, xz, lz4, tar), or a compound document before it is opened. */
         FOREIGN
     }
 
@@ -97,24 +115,40 @@ public final class Container implements Closeable {
         try (SourceChannel channel = SourceChannel.open(original)) {
             int length = channel.readAt(0, head, 0, head.length);
             Kind kind = kindOf(head, length);
+            if (FileSignature.isCompound(head, length)) {
+                return new Container(original, limits, Kind.PLAIN, Document.COMPOUND, head, List.of());
+            }
             if (kind == Kind.FOREIGN) {
                 throw FileSignature.refusal(head, length);
             }
             if (kind != Kind.ZIP) {
-                return new Container(original, limits, kind, false, List.of());
+                return new Container(original, limits, kind, Document.NONE, head, List.of());
             }
             List<Member> members = ZipDirectory.read(channel, limits);
-            if (members.stream().anyMatch(member -> member.name().equals(PACKAGE_LIST))) {
-                return new Container(original, limits, Kind.PLAIN, true, List.of());
+            Document document = documentOf(members);
+            if (document != Document.NONE) {
+                return new Container(original, limits, Kind.PLAIN, document, head, List.of());
             }
             List<Member> files = members.stream()
                     .filter(member -> !member.isFolder() && !EntryName.isHidden(member.name()))
                     .toList();
             checkSizes(files, original, limits);
-            return new Container(original, limits, kind, false, files);
+            return new Container(original, limits, kind, Document.NONE, head, files);
         } catch (SourceChannel.SourceException e) {
             throw e.failure();
         }
+    }
+
+    private static Document documentOf(List<Member> members) {
+        Set<String> names =
+                members.stream().map(member -> ZipParts.key(member.name())).collect(Collectors.toSet());
+        if (names.contains("[content_types].xml") || names.contains("xl/workbook.xml")) {
+            return Document.OPEN_XML;
+        }
+        return (names.contains("content.xml") || names.contains("encrypted-package"))
+                        && (names.contains("mimetype") || names.contains("meta-inf/manifest.xml"))
+                ? Document.OPEN_DOCUMENT
+                : Document.NONE;
     }
 
     private static void checkSizes(List<Member> files, Original original, ContentLimits limits)
@@ -126,9 +160,47 @@ public final class Container implements Closeable {
         limits.check(size, original.length());
     }
 
-    /** Whether the file is a package of Office Open XML, which only {@link #seekable} opens. */
+    /** Whether the file is an office document, which only {@link #seekable} opens. */
     public boolean isOffice() {
-        return office;
+        return document != Document.NONE;
+    }
+
+    /** The first bytes of an entry, which show its format. Read-only. */
+    public byte[] head(int entry) throws IOException {
+        if (kind == Kind.PLAIN) {
+            return firstBytes;
+        }
+        try (InputStream in = decoded(entry)) {
+            return in.readNBytes(HEAD);
+        }
+    }
+
+    /** The kind of office document that an entry is. */
+    public Document document(int entry) throws IOException {
+        byte[] head = head(entry);
+        if (kind == Kind.PLAIN
+                || (kindOf(head, head.length) != Kind.ZIP && !FileSignature.isCompound(head, head.length))) {
+            return document;
+        }
+        Original inner = seekable(entry);
+        try (Container opening = open(inner, limits)) {
+            return opening.document;
+        } finally {
+            if (inner instanceof Closeable temporary) {
+                temporary.close();
+            }
+        }
+    }
+
+    /** Keeps something that was made from the content, until the container is closed or the next thing is attached. */
+    public void attach(Closeable made) throws IOException {
+        attachment.close();
+        attachment = made;
+    }
+
+    /** What was attached last, if it has this type. */
+    public <T> Optional<T> attached(Class<T> type) {
+        return Optional.of(attachment).filter(type::isInstance).map(type::cast);
     }
 
     /** The limits for this file. */
@@ -168,8 +240,10 @@ public final class Container implements Closeable {
      * @throws IOException if the file system fails
      */
     public InputStream open(int entry) throws IOException {
-        if (office) {
-            throw FileSignature.office();
+        if (isOffice()) {
+            throw document == Document.COMPOUND
+                    ? FileSignature.refusal(firstBytes, firstBytes.length)
+                    : FileSignature.office();
         }
         InputStream decoded = decoded(entry);
         try {
@@ -269,5 +343,6 @@ public final class Container implements Closeable {
             each.close();
         }
         opened.clear();
+        attach(() -> {});
     }
 }

@@ -54,6 +54,10 @@ public final class FileSignature {
         return has(head, length, TAR_PLACE, TAR) ? Kind.FOREIGN : Kind.PLAIN;
     }
 
+    static boolean isCompound(byte[] head, int length) {
+        return has(head, length, 0, OLD_OFFICE);
+    }
+
     private static boolean has(byte[] head, int length, int at, byte[] magic) {
         if (length < at + magic.length) {
             return false;

@@ -28,7 +28,7 @@ public final class CsvFormat implements Format {
     }
 
     @Override
-    public boolean recognises(Container container, String head) {
+    public boolean recognises(Container.Document document, String head) {
         return true;
     }
 

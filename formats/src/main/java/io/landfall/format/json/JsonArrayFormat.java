@@ -24,8 +24,8 @@ public final class JsonArrayFormat implements Format {
     }
 
     @Override
-    public boolean recognises(Container container, String head) {
-        String text = Format.printable(head);
+    public boolean recognises(Container.Document document, String head) {
+        String text = Format.printableFrom("[", head);
         return text.startsWith("[{") || text.startsWith("[[");
     }
 

@@ -21,8 +21,8 @@ public final class JsonLinesFormat implements Format {
     }
 
     @Override
-    public boolean recognises(Container container, String head) {
-        return Format.printable(head).startsWith("{\"");
+    public boolean recognises(Container.Document document, String head) {
+        return Format.printableFrom("{", head).startsWith("{\"");
     }
 
     @Override

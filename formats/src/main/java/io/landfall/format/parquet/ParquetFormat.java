@@ -21,7 +21,7 @@ public final class ParquetFormat implements Format {
     }
 
     @Override
-    public boolean recognises(Container container, String head) {
+    public boolean recognises(Container.Document document, String head) {
         return head.startsWith("PAR1\025");
     }
 

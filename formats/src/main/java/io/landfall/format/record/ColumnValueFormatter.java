@@ -18,7 +18,7 @@ import java.util.Optional;
  * parses the same value again. A value that this format can't express without loss, such as a fraction of a second, is
  * written as ISO 8601, which validation rejects.
  */
-final class ColumnValueFormatter {
+public final class ColumnValueFormatter {
     private static final long DAY = 86_400_000_000_000L;
 
     private final ColumnType type;
@@ -28,7 +28,7 @@ final class ColumnValueFormatter {
     private final boolean hasOffset;
     private final ZoneId zone;
 
-    ColumnValueFormatter(Column column, char decimalSeparator) {
+    public ColumnValueFormatter(Column column, char decimalSeparator) {
         this.type = column.type();
         this.decimalSeparator = decimalSeparator;
         String format = format(type);
@@ -61,14 +61,14 @@ final class ColumnValueFormatter {
     }
 
     /** Formats a number that is given with a decimal point and an optional exponent. */
-    String number(String value) {
+    public String number(String value) {
         return type instanceof ColumnType.Text || decimalSeparator == '.'
                 ? value
                 : value.replace('.', decimalSeparator);
     }
 
     /** Formats a date. */
-    String day(LocalDate value) {
+    public String day(LocalDate value) {
         if (type instanceof ColumnType.Text || formatter.isEmpty()) {
             return value.toString();
         }
@@ -76,7 +76,7 @@ final class ColumnValueFormatter {
     }
 
     /** Formats a time of day. */
-    String time(LocalTime value) {
+    public String time(LocalTime value) {
         String iso = DateTimeFormatter.ISO_LOCAL_TIME.format(value);
         if (!(type instanceof ColumnType.Time) || value.toNanoOfDay() % unit != 0) {
             return iso;
@@ -89,7 +89,7 @@ final class ColumnValueFormatter {
      *
      * @param utc whether the value is in UTC; otherwise it is local time
      */
-    String timestamp(LocalDateTime value, boolean utc) {
+    public String timestamp(LocalDateTime value, boolean utc) {
         String iso = DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(value) + (utc ? "Z" : "");
         if (formatter.isEmpty()) {
             return iso;

@@ -23,7 +23,7 @@ public interface Format {
      *
      * @param head its first bytes, a character for each
      */
-    boolean recognises(Container container, String head);
+    boolean recognises(Container.Document document, String head);
 
     /** Whether its files have a mark at their end, so that {@link #missingEnd} is worth opening them. */
     default boolean hasEnd(Optional<Trailer> trailer) {
@@ -55,6 +55,16 @@ public interface Format {
             }
             throw e;
         }
+    }
+
+    /** The printable characters of a head if the first of them is one of these signs, and otherwise none. */
+    static String printableFrom(String signs, String head) {
+        for (int i = 0; i < head.length(); i++) {
+            if (head.charAt(i) > ' ' && head.charAt(i) <= '~') {
+                return signs.indexOf(head.charAt(i)) < 0 ? "" : printable(head);
+            }
+        }
+        return "";
     }
 
     /** The printable ASCII characters of a head, which are the same in all charsets. */

@@ -1,53 +1,53 @@
 package io.landfall.format.record;
 
 /** Writes compact JSON (RFC 8259) as UTF-8. Commas are added automatically; the order of calls is not checked. */
-final class JsonWriter {
+public final class JsonWriter {
     private static final char[] HEX = "0123456789abcdef".toCharArray();
 
     private final BoundedBytes out;
     private boolean needsComma;
 
-    JsonWriter(BoundedBytes out) {
+    public JsonWriter(BoundedBytes out) {
         this.out = out;
     }
 
-    void clear() {
+    public void clear() {
         out.clear();
         needsComma = false;
     }
 
-    BoundedBytes bytes() {
+    public BoundedBytes bytes() {
         return out;
     }
 
     /** Begins an object or array with its bracket. */
-    void begin(char bracket) {
+    public void begin(char bracket) {
         comma();
         out.add(bracket);
         needsComma = false;
     }
 
     /** Ends an object or array with its bracket. */
-    void end(char bracket) {
+    public void end(char bracket) {
         out.add(bracket);
         needsComma = true;
     }
 
-    void name(String name) {
+    public void name(String name) {
         comma();
         quoted(name);
         out.add(':');
         needsComma = false;
     }
 
-    void text(String value) {
+    public void text(String value) {
         comma();
         quoted(value);
         needsComma = true;
     }
 
     /** A number, true, false or null. */
-    void literal(String value) {
+    public void literal(String value) {
         comma();
         out.addAscii(value);
         needsComma = true;

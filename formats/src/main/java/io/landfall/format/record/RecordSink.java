@@ -1,6 +1,8 @@
 package io.landfall.format.record;
 
 import io.landfall.contract.message.Message;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 
 /**
  * Receives the records of a {@link RecordReader}: for each readable record {@link #begin}, {@link #value} for each
@@ -26,6 +28,17 @@ public interface RecordSink {
 
     /** Ends the record. The bytes are its raw text in UTF-8, which quarantine keeps if the record is rejected. */
     void end(byte[] raw, int offset, int length);
+
+    /** Ends a record whose raw text is made only if it is needed. */
+    default void end(Supplier<String> raw) {
+        byte[] utf8 = raw.get().getBytes(StandardCharsets.UTF_8);
+        end(utf8, 0, utf8.length);
+    }
+
+    /** Says that the text of a field stands for no value, so that its record is rejected. */
+    default void fault(int field, Message reason) {
+        // Only validation needs to know.
+    }
 
     /**
      * Receives an unreadable record, which goes to quarantine.

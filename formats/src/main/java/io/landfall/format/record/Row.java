@@ -25,6 +25,34 @@ public record Row(long line, List<String> cells, boolean misquoted, boolean ende
         return field < cells.size() ? trimmed(cells.get(field)) : "";
     }
 
+    /** Whether a cell shows nothing. */
+    public boolean isBlank(int field) {
+        return field >= size()
+                || (cells instanceof TypedCells typed
+                        ? typed.isBlank(field)
+                        : text(field).isEmpty());
+    }
+
+    /** What the format knows of a cell. */
+    public CellType type(int field) {
+        return field < size() && cells instanceof TypedCells typed ? typed.type(field) : CellType.UNKNOWN;
+    }
+
+    /** Whether it is a row of a sheet, which has one number whatever line breaks its cells have. */
+    public boolean isOfSheet() {
+        return cells instanceof TypedCells;
+    }
+
+    /** See {@link TypedCells#hasSum}. */
+    public boolean hasSum() {
+        return cells instanceof TypedCells typed && typed.hasSum();
+    }
+
+    /** Whether it is one text across several columns of a sheet. */
+    public boolean isBanner() {
+        return cells instanceof TypedCells typed && typed.isMergedAcross() && filled() == 1;
+    }
+
     /** The number of characters in all cells. */
     public long length() {
         return cells.stream().mapToLong(String::length).sum();
@@ -34,7 +62,7 @@ public record Row(long line, List<String> cells, boolean misquoted, boolean ende
     public int filled() {
         int filled = 0;
         for (int field = 0; field < cells.size(); field++) {
-            filled += text(field).isEmpty() ? 0 : 1;
+            filled += isBlank(field) ? 0 : 1;
         }
         return filled;
     }
@@ -47,7 +75,7 @@ public record Row(long line, List<String> cells, boolean misquoted, boolean ende
     /** The number of cells up to the last one that is not blank. */
     public int extent() {
         int extent = cells.size();
-        while (extent > 0 && text(extent - 1).isEmpty()) {
+        while (extent > 0 && isBlank(extent - 1)) {
             extent--;
         }
         return extent;

@@ -1,6 +1,7 @@
 package io.landfall.format.source;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.NonWritableChannelException;
 import java.nio.channels.SeekableByteChannel;
@@ -19,6 +20,20 @@ public final class SourceChannel implements SeekableByteChannel {
     /** Opens an original. */
     public static SourceChannel open(Original original) throws IOException {
         return new SourceChannel(original.open());
+    }
+
+    /** Opens an original amid decoding, where a failure to open must be marked too. */
+    public static SourceChannel marked(Original original) throws SourceException {
+        try {
+            return open(original);
+        } catch (IOException e) {
+            throw new SourceException(e);
+        }
+    }
+
+    /** The same as a stream of all its bytes. */
+    public static InputStream stream(Original original) throws IOException {
+        return new ChannelStream(marked(original), 0, original.length());
     }
 
     /** Wraps an open channel. */

@@ -1,14 +1,17 @@
 package io.landfall.format.xlsx;
 
 import io.landfall.contract.message.Message;
+import io.landfall.format.record.CellType;
 import io.landfall.format.record.RecordLimits;
+import io.landfall.format.sheet.BookBuilder;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.format.xml.XmlPartReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /** The shared strings of a workbook, stored as UTF-8 in blocks to save memory. */
 final class SharedStrings {
@@ -19,6 +22,7 @@ final class SharedStrings {
     private static final int BLOCK = 1 << 20;
     private static final int BITS = 20;
     private static final int MASK = BLOCK - 1;
+    private static final XmlScanner.Element ITEM = new XmlScanner.Element("si");
 
     private final List<byte[]> blocks = new ArrayList<>();
     private long[] places = new long[64];
@@ -26,18 +30,28 @@ final class SharedStrings {
     private int used = BLOCK;
     private long bytes;
 
-    /** Reads the shared strings, if the workbook has any. */
-    static SharedStrings read(Workbook workbook) throws IOException {
+    /** Reads a part with the general parser. */
+    static SharedStrings parse(XmlPartReader xml) throws IOException {
         SharedStrings strings = new SharedStrings();
-        Optional<XmlPartReader> part = workbook.part("sharedStrings");
-        if (part.isPresent()) {
-            try (XmlPartReader xml = part.get()) {
-                while (xml.next()) {
-                    if (xml.starts("si")) {
-                        strings.add(text(xml, "si"));
-                    }
-                }
+        while (xml.next()) {
+            if (xml.starts("si")) {
+                byte[] utf8 = text(xml, "si").getBytes(StandardCharsets.UTF_8);
+                strings.add(utf8, 0, utf8.length);
             }
+        }
+        return strings;
+    }
+
+    /** Scans a part that is written as usual. */
+    static SharedStrings scan(InputStream part) throws IOException, UnusualXmlException {
+        SharedStrings strings = new SharedStrings();
+        XmlScanner xml = new XmlScanner(part, "sst", "si");
+        while (xml.hasItem()) {
+            xml.runs(ITEM);
+            strings.add(xml.value, xml.valueStart, xml.valueLength);
+        }
+        try (XmlPartReader rest = xml.rest()) {
+            UnusualXmlException.unless(parse(rest).count == 0);
         }
         return strings;
     }
@@ -97,10 +111,9 @@ final class SharedStrings {
         return plain.append(text, from, text.length()).toString();
     }
 
-    private void add(String text) throws UnreadableFileException {
-        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-        bytes += utf8.length;
-        if (utf8.length > MASK) {
+    private void add(byte[] utf8, int offset, int length) throws UnreadableFileException {
+        bytes += length;
+        if (length > MASK) {
             throw tooLong();
         }
         if (count == MAX_COUNT || bytes > MAX_BYTES) {
@@ -110,29 +123,27 @@ final class SharedStrings {
                             .with("megabytes", MAX_BYTES >> 20)
                             .with("max", MAX_COUNT));
         }
-        if (blocks.isEmpty() || utf8.length > BLOCK - used) {
+        if (blocks.isEmpty() || length > BLOCK - used) {
             blocks.add(new byte[BLOCK]);
             used = 0;
         }
-        System.arraycopy(utf8, 0, blocks.get(blocks.size() - 1), used, utf8.length);
+        System.arraycopy(utf8, offset, blocks.get(blocks.size() - 1), used, length);
         if (count == places.length) {
             places = Arrays.copyOf(places, 2 * count);
         }
-        places[count++] = (long) (blocks.size() - 1) << (2 * BITS) | (long) used << BITS | utf8.length;
-        used += utf8.length;
+        places[count++] = (long) (blocks.size() - 1) << (2 * BITS) | (long) used << BITS | length;
+        used += length;
     }
 
-    /** The string with an index, from 0, if there is one. */
-    Optional<String> get(int index) {
+    /** Makes the string with an index, from 0, the value of the current cell. */
+    void put(int index, BookBuilder book) throws IOException {
         if (index < 0 || index >= count) {
-            return Optional.empty();
+            throw new IOException("row " + book.line() + " names a shared text that isn't there");
         }
         long place = places[index];
         int length = (int) (place & MASK);
-        if (length == 0) {
-            return Optional.of("");
+        if (length > 0) {
+            book.value(CellType.TEXT, blocks.get((int) (place >>> (2 * BITS))), (int) (place >>> BITS & MASK), length);
         }
-        byte[] block = blocks.get((int) (place >>> (2 * BITS)));
-        return Optional.of(new String(block, (int) (place >>> BITS & MASK), length, StandardCharsets.UTF_8));
     }
 }

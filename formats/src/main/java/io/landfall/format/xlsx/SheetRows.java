@@ -1,135 +1,98 @@
 package io.landfall.format.xlsx;
 
-import io.landfall.contract.message.Message;
-import io.landfall.format.record.RecordLimits;
-import io.landfall.format.source.UnreadableFileException;
-import io.landfall.format.xlsx.CellFormats.Shown;
-import java.io.Closeable;
+import io.landfall.format.record.CellType;
+import io.landfall.format.sheet.BookBuilder;
+import io.landfall.format.xml.XmlPartReader;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Reads the non-empty rows of a sheet one by one. */
-final class SheetRows implements Closeable {
-    private static final int MAX_ROWS = 1_048_576;
-    private static final int MAX_COLUMNS = 16_384;
-    private static final int MAX_CELL = 1 << 20;
+/** Reads a sheet with the general XML parser. It defines what {@link SheetScanner} must give. */
+final class SheetRows {
 
-    /** Maximum number of characters in a row. */
-    private static final int MAX_ROW = RecordLimits.RECORD / 4;
+    private static final Pattern RANGE = Pattern.compile("([A-Z]+)(\\d+):([A-Z]+)(\\d+)");
 
-    private final XmlPartReader xml;
     private final SharedStrings strings;
     private final CellFormats formats;
-    private final List<SheetCell> cells = new ArrayList<>();
-    private int row;
-    private int characters;
+    private final BookBuilder book;
 
-    SheetRows(XmlPartReader xml, SharedStrings strings, CellFormats formats) {
-        this.xml = xml;
+    SheetRows(SharedStrings strings, CellFormats formats, BookBuilder book) {
         this.strings = strings;
         this.formats = formats;
+        this.book = book;
     }
 
-    /** Moves to the next non-blank row. */
-    boolean next() throws IOException {
+    void parse(XmlPartReader xml) throws IOException {
         while (xml.next()) {
             if (xml.starts("row")) {
-                readRow();
-                if (!cells.isEmpty()) {
-                    return true;
+                readRow(xml);
+            } else if (xml.starts("mergeCell")) {
+                Matcher range = RANGE.matcher(xml.attribute("ref").orElse(""));
+                if (range.matches()) {
+                    book.merge(
+                            integer(range.group(2)),
+                            integer(range.group(4)),
+                            column(range.group(1)),
+                            column(range.group(3)));
                 }
             }
         }
-        return false;
     }
 
-    /** The row's number, from 1. */
-    int row() {
-        return row;
-    }
-
-    /** The row's non-empty cells, from left to right. */
-    List<SheetCell> cells() {
-        return cells;
-    }
-
-    /** Whether the row exceeds the limit of a record. Its last cells are missing then. */
-    boolean isTooLong() {
-        return characters > MAX_ROW;
-    }
-
-    private void readRow() throws IOException {
-        int number = xml.attribute("r").map(SheetRows::integer).orElse(row + 1);
-        if (number <= row || number > MAX_ROWS) {
-            throw new IOException("row " + number + " follows row " + row);
-        }
-        row = number;
-        cells.clear();
-        characters = 0;
-        int column = -1;
-        while (!xml.ends("row")) {
-            if (!xml.next()) {
-                throw new IOException("its XML ends in the middle");
-            }
+    private void readRow(XmlPartReader xml) throws IOException {
+        book.row(xml.attribute("r").map(SheetRows::integer).orElse(book.line() + 1), xml.flag("hidden"));
+        while (xml.next() && !xml.ends("row")) {
             if (xml.starts("c")) {
-                int next = xml.attribute("r").map(SheetRows::column).orElse(column + 1);
-                if (next <= column || next >= MAX_COLUMNS) {
-                    throw new IOException("row " + row + " has its cells in no order");
-                }
-                column = next;
-                readCell(column);
+                readCell(xml);
             }
         }
     }
 
-    private void readCell(int column) throws IOException {
+    private void readCell(XmlPartReader xml) throws IOException {
+        book.cell(xml.attribute("r").map(SheetRows::column).orElse(book.column() + 1));
         String type = xml.attribute("t").orElse("n");
         int style = xml.attribute("s").map(SheetRows::integer).orElse(0);
         Optional<String> value = Optional.empty();
-        while (!xml.ends("c")) {
-            if (!xml.next()) {
-                throw new IOException("its XML ends in the middle");
-            }
+        while (xml.next() && !xml.ends("c")) {
             if (xml.starts("v")) {
-                value = Optional.of(xml.text(MAX_CELL).orElseThrow(this::tooLong));
+                value = Optional.of(xml.text(BookBuilder.MAX_CELL).orElseThrow(book::longCell));
             } else if (xml.starts("is")) {
                 value = Optional.of(SharedStrings.text(xml, "is"));
+            } else if (xml.starts("f")) {
+                book.formula(xml.text(BookBuilder.MAX_CELL).orElse(""));
             }
         }
         if (value.isPresent()) {
-            take(column, type, value.get(), style);
+            value(type, value.get(), style);
+        } else {
+            book.noValue();
         }
     }
 
-    private UnreadableFileException tooLong() {
-        return new UnreadableFileException(
-                RecordLimits.TOO_LONG,
-                Message.of("xlsx.long-cell").with("row", row).with("max", MAX_CELL));
-    }
-
-    private void take(int column, String type, String value, int style) throws IOException {
-        String text = switch (type) {
-            case "s" ->
-                strings.get(integer(value.strip()))
-                        .orElseThrow(() -> new IOException("row " + row + " names a shared text that isn't there"));
-            case "str" -> SharedStrings.unescaped(value);
-            default -> value;
-        };
-        if (text.isEmpty()) {
+    /** Sets the value of the current cell, by the {@code t} and {@code s} of its element. */
+    void value(String type, String value, int style) throws IOException {
+        if (value.isEmpty() && !type.equals("str") && !type.equals("inlineStr")) {
+            book.noValue();
             return;
         }
-        characters += text.length();
-        if (!isTooLong()) {
-            boolean isText = type.equals("s") || type.equals("inlineStr");
-            Shown shown = type.equals("n") ? formats.of(style) : Shown.NUMBER;
-            cells.add(new SheetCell(column, isText ? "str" : type, text, shown));
+        switch (type) {
+            case "s" -> strings.put(integer(value.strip()), book);
+            case "n" -> book.number(value, formats.of(style));
+            case "b" ->
+                book.value(
+                        CellType.BOOLEAN,
+                        String.valueOf(
+                                value.strip().equals("1") || value.strip().equals("true")));
+            case "d" -> book.date(value.strip());
+            case "e" -> book.value(CellType.ERROR, value);
+            case "str" -> book.value(CellType.TEXT, SharedStrings.unescaped(value));
+            default -> book.value(CellType.TEXT, value);
         }
     }
 
     /** Parses an integer from 0; returns -1 if the text is not one. */
-    private static int integer(String text) {
+    static int integer(String text) {
         int value = 0;
         for (int i = 0; i < text.length(); i++) {
             int digit = text.charAt(i) - '0';
@@ -145,22 +108,9 @@ final class SheetRows implements Closeable {
     private static int column(String reference) {
         int column = 0;
         for (int i = 0; i < reference.length() && Character.isLetter(reference.charAt(i)); i++) {
-            column = Math.min(MAX_COLUMNS + 1, column * 26 + Character.toUpperCase(reference.charAt(i)) - 'A' + 1);
+            column = Math.min(
+                    BookBuilder.MAX_COLUMNS + 1, column * 26 + Character.toUpperCase(reference.charAt(i)) - 'A' + 1);
         }
         return column - 1;
-    }
-
-    /** The letters of a column, given its number from 0. */
-    static String letters(int column) {
-        StringBuilder letters = new StringBuilder();
-        for (int rest = column + 1; rest > 0; rest = (rest - 1) / 26) {
-            letters.insert(0, (char) ('A' + (rest - 1) % 26));
-        }
-        return letters.toString();
-    }
-
-    @Override
-    public void close() throws IOException {
-        xml.close();
     }
 }

@@ -1,23 +1,14 @@
 package io.landfall.format.xlsx;
 
 import io.landfall.contract.message.Message;
-import io.landfall.contract.text.UntrustedText;
-import io.landfall.format.container.Container;
-import io.landfall.format.container.FileSignature;
-import io.landfall.format.container.ZipDirectory;
-import io.landfall.format.container.ZipDirectory.Member;
-import io.landfall.format.container.ZipMemberStream;
-import io.landfall.format.source.ContentLimits;
-import io.landfall.format.source.DecoderFailures;
-import io.landfall.format.source.LimitedStream;
-import io.landfall.format.source.Original;
-import io.landfall.format.source.SourceChannel;
+import io.landfall.format.container.ZipParts;
+import io.landfall.format.sheet.BookBuilder;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.format.xml.XmlPartReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -25,58 +16,31 @@ import java.util.Optional;
 final class Workbook {
     private static final String MAIN_PART = "/officeDocument";
     private static final String SHEET_PART = "/worksheet";
-    private static final int MAX_SHEETS = 10_000;
-    private static final Message ADVICE = Message.of("xlsx.save-again");
+    private static final int MAX_SHEETS = BookBuilder.MAX_SHEETS;
 
-    private final Original original;
-    private final ContentLimits limits;
-    private final Map<String, Member> parts = new HashMap<>();
-    private final List<Sheet> sheets = new ArrayList<>();
+    private final ZipParts parts;
+    private final List<SheetPart> sheets = new ArrayList<>();
     private final Map<String, String> byType = new HashMap<>();
-    private boolean from1904;
 
-    private Workbook(Original original, ContentLimits limits) {
-        this.original = original;
-        this.limits = limits;
-    }
-
-    private record Sheet(String name, String part) {}
+    record SheetPart(String name, boolean hidden, String part) {}
 
     private record Relation(String type, String target) {}
 
-    /** Opens a workbook and reads its list of sheets. */
-    static Workbook open(Original original, ContentLimits limits) throws IOException {
-        Workbook workbook = new Workbook(original, limits);
-        try (SourceChannel channel = SourceChannel.open(original)) {
-            byte[] head = new byte[512];
-            int length = channel.readAt(0, head, 0, head.length);
-            Container.Kind kind = FileSignature.kindOf(head, length);
-            if (kind == Container.Kind.FOREIGN) {
-                throw FileSignature.refusal(head, length);
-            }
-            if (kind != Container.Kind.ZIP) {
-                throw new UnreadableFileException("corrupt", Message.of("xlsx.other-format"));
-            }
-            for (Member member : ZipDirectory.read(channel, limits)) {
-                workbook.parts.putIfAbsent(member.name().toLowerCase(Locale.ROOT), member);
-            }
-            workbook.readSheets();
-            return workbook;
-        } catch (IOException | RuntimeException e) {
-            throw classified(e);
-        }
+    /** Reads the list of sheets, and passes the workbook's settings to a builder. */
+    Workbook(ZipParts parts, BookBuilder book) throws IOException {
+        this.parts = parts;
+        readSheets(book);
     }
 
-    static IOException classified(Throwable failure) {
-        return DecoderFailures.classify(failure, Message.of("xlsx.file"), ADVICE);
-    }
-
-    private void readSheets() throws IOException {
+    private void readSheets(BookBuilder book) throws IOException {
         String main = relations("").values().stream()
                 .filter(relation -> relation.type().endsWith(MAIN_PART))
                 .map(Relation::target)
                 .findFirst()
                 .orElse("xl/workbook.xml");
+        if (main.endsWith(".bin")) {
+            throw new UnreadableFileException("unsupported", Message.of("sheet.binary"));
+        }
         Map<String, Relation> relations = relations(main);
         relations
                 .values()
@@ -85,12 +49,16 @@ final class Workbook {
         try (XmlPartReader xml = open(main)) {
             while (xml.next()) {
                 if (xml.starts("workbookPr")) {
-                    String flag = xml.attribute("date1904").orElse("0");
-                    from1904 = flag.equals("1") || flag.equals("true");
+                    book.from1904(xml.flag("date1904"));
+                } else if (xml.starts("calcPr")) {
+                    book.recalculates(xml.flag("fullCalcOnLoad"));
                 } else if (xml.starts("sheet")) {
                     Relation relation = relations.get(xml.attribute("id").orElse(""));
-                    if (relation != null && relation.type().endsWith(SHEET_PART) && sheets.size() < MAX_SHEETS) {
-                        sheets.add(new Sheet(xml.attribute("name").orElse(""), relation.target()));
+                    if (relation != null && relation.type().endsWith(SHEET_PART) && sheets.size() <= MAX_SHEETS) {
+                        sheets.add(new SheetPart(
+                                xml.attribute("name").orElse(""),
+                                !xml.attribute("state").orElse("visible").equals("visible"),
+                                relation.target()));
                     }
                 }
             }
@@ -103,14 +71,14 @@ final class Workbook {
         String folder = part.substring(0, slash);
         String path = folder + "_rels/" + part.substring(slash) + ".rels";
         Map<String, Relation> relations = new HashMap<>();
-        if (!parts.containsKey(path.toLowerCase(Locale.ROOT))) {
+        if (!parts.has(path)) {
             return relations;
         }
         try (XmlPartReader xml = open(path)) {
             while (xml.next()) {
                 if (xml.starts("Relationship")
                         && !xml.attribute("TargetMode").orElse("").equals("External")
-                        && relations.size() < MAX_SHEETS) {
+                        && relations.size() < 2 * MAX_SHEETS) {
                     relations.put(
                             xml.attribute("Id").orElse(""),
                             new Relation(
@@ -143,70 +111,16 @@ final class Workbook {
         return String.join("/", steps);
     }
 
-    /** Whether the workbook uses the 1904 date system. */
-    boolean from1904() {
-        return from1904;
+    List<SheetPart> sheets() {
+        return sheets;
     }
 
-    /**
-     * Opens a sheet.
-     *
-     * @param wanted its name, or its number from 1; the first if empty
-     */
-    XmlPartReader sheet(Optional<String> wanted) throws IOException {
-        if (sheets.isEmpty()) {
-            throw new UnreadableFileException("no-sheet", Message.of("xlsx.no-sheets"));
-        }
-        return open(chosen(wanted).part());
+    /** The name of the workbook's part of a type, such as {@code styles}. Some writers omit its relationship. */
+    Optional<String> part(String type) {
+        return Optional.of(byType.getOrDefault(type, "xl/" + type + ".xml")).filter(parts::has);
     }
 
-    private Sheet chosen(Optional<String> wanted) throws UnreadableFileException {
-        String name = wanted.orElse("1");
-        for (Sheet sheet : sheets) {
-            if (sheet.name().equals(name)) {
-                return sheet;
-            }
-        }
-        int number = name.matches("[0-9]{1,5}") ? Integer.parseInt(name) : 0;
-        if (number >= 1 && number <= sheets.size()) {
-            return sheets.get(number - 1);
-        }
-        throw new UnreadableFileException(
-                "no-sheet",
-                Message.of("xlsx.no-sheet")
-                        .with("sheet", name)
-                        .with(
-                                "sheets",
-                                sheets.stream()
-                                        .limit(20)
-                                        .map(sheet -> "'" + UntrustedText.line(sheet.name(), 60) + "'")
-                                        .toList()));
-    }
-
-    /** Opens the workbook's part of a type, such as {@code styles}, if there is one. */
-    Optional<XmlPartReader> part(String type) throws IOException {
-        String part = byType.get(type);
-        return part == null || !parts.containsKey(part.toLowerCase(Locale.ROOT))
-                ? Optional.empty()
-                : Optional.of(open(part));
-    }
-
-    private XmlPartReader open(String part) throws IOException {
-        Member member = parts.get(part.toLowerCase(Locale.ROOT));
-        if (member == null) {
-            throw new UnreadableFileException(
-                    "corrupt",
-                    Message.of("xlsx.lacks-part")
-                            .with("part", UntrustedText.line(part, 100))
-                            .with("advice", ADVICE));
-        }
-        SourceChannel channel = SourceChannel.open(original);
-        try {
-            return new XmlPartReader(
-                    new LimitedStream(new ZipMemberStream(channel, member), limits, original.length()));
-        } catch (IOException e) {
-            channel.close();
-            throw e;
-        }
+    XmlPartReader open(String part) throws IOException {
+        return new XmlPartReader(parts.open(part));
     }
 }

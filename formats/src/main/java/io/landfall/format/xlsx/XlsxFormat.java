@@ -1,17 +1,21 @@
 package io.landfall.format.xlsx;
 
-import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Syntax;
 import io.landfall.format.container.Container;
-import io.landfall.format.record.Format;
-import io.landfall.format.record.RecordReader;
+import io.landfall.format.container.ZipParts;
+import io.landfall.format.sheet.BookBuilder;
+import io.landfall.format.sheet.BookFormat;
+import io.landfall.format.source.ContentLimits;
+import io.landfall.format.source.Original;
+import io.landfall.format.source.UnreadableFileException;
+import io.landfall.format.xml.XmlPartReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Optional;
 
-/** Workbooks of Office Open XML. */
-public final class XlsxFormat implements Format {
+/** Workbooks of Office Open XML, with or without macros. Usual parts are scanned as bytes; any other is parsed as XML. */
+public final class XlsxFormat implements BookFormat {
 
     @Override
     public FileFormat id() {
@@ -19,8 +23,8 @@ public final class XlsxFormat implements Format {
     }
 
     @Override
-    public boolean recognises(Container container, String head) {
-        return container.isOffice();
+    public boolean recognises(Container.Document document, String head) {
+        return document == Container.Document.OPEN_XML;
     }
 
     @Override
@@ -29,8 +33,44 @@ public final class XlsxFormat implements Format {
     }
 
     @Override
-    public RecordReader open(DatasetContract contract, Container container, int entry, Syntax syntax)
+    public void decode(Original data, ContentLimits limits, BookBuilder book) throws IOException {
+        ZipParts parts = new ZipParts(data, limits);
+        Workbook workbook = new Workbook(parts, book);
+        Optional<String> texts = workbook.part("sharedStrings");
+        SharedStrings strings = texts.isPresent() ? strings(parts, texts.get()) : new SharedStrings();
+        CellFormats formats = CellFormats.read(workbook);
+        for (Workbook.SheetPart sheet : workbook.sheets()) {
+            book.sheet(sheet.name(), sheet.hidden());
+            try {
+                rows(parts, sheet.part(), strings, formats, book);
+            } catch (IOException e) {
+                if (!(BookFormat.classified(e) instanceof UnreadableFileException damage)) {
+                    throw e;
+                }
+                book.failSheet(damage);
+            }
+        }
+    }
+
+    private static SharedStrings strings(ZipParts parts, String part) throws IOException {
+        try (InputStream in = parts.open(part)) {
+            return SharedStrings.scan(in);
+        } catch (UnusualXmlException e) {
+            try (XmlPartReader xml = new XmlPartReader(parts.open(part))) {
+                return SharedStrings.parse(xml);
+            }
+        }
+    }
+
+    private static void rows(ZipParts parts, String part, SharedStrings strings, CellFormats formats, BookBuilder book)
             throws IOException {
-        return Format.seeking(container, entry, data -> new XlsxReader(data, contract, container.limits()));
+        try (InputStream in = parts.open(part)) {
+            new SheetScanner(in, strings, formats, book).scan();
+        } catch (UnusualXmlException e) {
+            book.restartSheet();
+            try (XmlPartReader xml = new XmlPartReader(parts.open(part))) {
+                new SheetRows(strings, formats, book).parse(xml);
+            }
+        }
     }
 }

@@ -10,8 +10,9 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.format.FormatContract;
 import io.landfall.format.ReadRecords;
+import io.landfall.format.record.CellType;
+import io.landfall.format.sheet.NumberStyle;
 import io.landfall.format.source.UnreadableFileException;
-import io.landfall.format.xlsx.CellFormats.Shown;
 import io.landfall.samples.PackedBytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -397,13 +398,13 @@ public class XlsxReaderTest {
 
     @Test
     void knowsFormatsOfDays() {
-        assertThat(CellFormats.shown("General")).isEqualTo(Shown.NUMBER);
-        assertThat(CellFormats.shown("#,##0.00\\ \"days\"")).isEqualTo(Shown.NUMBER);
-        assertThat(CellFormats.shown("[Red]0.00;[Blue]-0.00")).isEqualTo(Shown.NUMBER);
-        assertThat(CellFormats.shown("0.00E+00")).isEqualTo(Shown.NUMBER);
-        assertThat(CellFormats.shown("[$-419]d\\ mmmm\\ yyyy;@")).isEqualTo(Shown.DATE);
-        assertThat(CellFormats.shown("mmm-yy")).isEqualTo(Shown.DATE);
-        assertThat(CellFormats.shown("mm:ss.0")).isEqualTo(Shown.TIME);
-        assertThat(CellFormats.shown("[mm]:ss")).isEqualTo(Shown.DURATION);
+        assertThat(NumberStyle.ofCode("General").type()).isEqualTo(CellType.NUMBER);
+        assertThat(NumberStyle.ofCode("#,##0.00\\ \"days\"").type()).isEqualTo(CellType.NUMBER);
+        assertThat(NumberStyle.ofCode("[Red]0.00;[Blue]-0.00").type()).isEqualTo(CellType.NUMBER);
+        assertThat(NumberStyle.ofCode("0.00E+00").type()).isEqualTo(CellType.NUMBER);
+        assertThat(NumberStyle.ofCode("[$-419]d\\ mmmm\\ yyyy;@").type()).isEqualTo(CellType.DATE);
+        assertThat(NumberStyle.ofCode("mmm-yy").type()).isEqualTo(CellType.DATE);
+        assertThat(NumberStyle.ofCode("mm:ss.0").type()).isEqualTo(CellType.TIME);
+        assertThat(NumberStyle.ofCode("[mm]:ss").type()).isEqualTo(CellType.DURATION);
     }
 }

@@ -1,4 +1,4 @@
-package io.landfall.format.xlsx;
+package io.landfall.format.xml;
 
 import io.landfall.contract.message.Message;
 import io.landfall.format.record.RecordLimits;

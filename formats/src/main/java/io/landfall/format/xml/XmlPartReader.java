@@ -1,28 +1,40 @@
-package io.landfall.format.xlsx;
+package io.landfall.format.xml;
 
+import io.landfall.format.text.TextCharset;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.io.SequenceInputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * Reads one XML part of a workbook tag by tag. The JDK's parser is configured for untrusted input: no document types,
+ * Reads XML tag by tag. The JDK's parser is configured for untrusted input: no document types,
  * no external entities, and limited depth, number of names and memory.
  */
-final class XmlPartReader implements Closeable {
+public final class XmlPartReader implements Closeable {
     private static final int MAX_DEPTH = 100;
+    private static final int MAX_COUNT = 1 << 29;
     private static final int MAX_NAMES = 2_000;
+    private static final int PROLOG_BYTES = 2_048;
+    private static final Pattern ENCODING = Pattern.compile("<\\?xml[^>]*encoding\\s*=\\s*[\"']([\\w-]+)");
+    private static final Pattern EXTERNAL_TYPE = Pattern.compile("<!DOCTYPE[^\\[<>]*>");
     private static final char MARK = '\uFEFF';
 
     private final InputStream in;
@@ -31,7 +43,11 @@ final class XmlPartReader implements Closeable {
     private int depth;
 
     /** Opens a part. Closing it closes the stream. */
-    XmlPartReader(InputStream in) throws IOException {
+    public XmlPartReader(InputStream in) throws IOException {
+        this(in, StandardCharsets.UTF_8);
+    }
+
+    private XmlPartReader(InputStream in, Charset charset) throws IOException {
         this.in = in;
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -40,7 +56,7 @@ final class XmlPartReader implements Closeable {
         factory.setProperty(XMLInputFactory.IS_COALESCING, false);
         factory.setXMLResolver((publicId, systemId, base, name) -> InputStream.nullInputStream());
         try {
-            this.reader = factory.createXMLStreamReader(text(new XmlSizeGuard(in)));
+            this.reader = factory.createXMLStreamReader(text(new XmlSizeGuard(in), charset));
         } catch (IOException e) {
             in.close();
             throw e;
@@ -50,14 +66,31 @@ final class XmlPartReader implements Closeable {
         }
     }
 
+    /** Opens a file of its own, in the charset that it declares. A document type that only names a DTD is passed over. */
+    public static XmlPartReader ofDocument(InputStream file) throws IOException {
+        try {
+            InputStream in = TextCharset.json(file);
+            String head = new String(in.readNBytes(PROLOG_BYTES), StandardCharsets.ISO_8859_1).stripLeading();
+            Matcher declared = ENCODING.matcher(head);
+            byte[] prolog = EXTERNAL_TYPE.matcher(head).replaceFirst("").getBytes(StandardCharsets.ISO_8859_1);
+            return new XmlPartReader(
+                    new SequenceInputStream(new ByteArrayInputStream(prolog), in),
+                    declared.lookingAt() && !TextCharset.isUtf16(declared.group(1))
+                            ? Charset.forName(declared.group(1))
+                            : StandardCharsets.UTF_8);
+        } catch (IOException | RuntimeException e) {
+            file.close();
+            throw e;
+        }
+    }
+
     /**
      * Decodes strictly here, because the JDK's parser writes errors about malformed UTF-8 to the standard error stream.
      */
-    private static Reader text(InputStream utf8) throws IOException {
+    private static Reader text(InputStream bytes, Charset charset) throws IOException {
         BufferedReader text = new BufferedReader(new InputStreamReader(
-                utf8,
-                StandardCharsets.UTF_8
-                        .newDecoder()
+                bytes,
+                charset.newDecoder()
                         .onMalformedInput(CodingErrorAction.REPORT)
                         .onUnmappableCharacter(CodingErrorAction.REPORT)));
         text.mark(1);
@@ -68,7 +101,7 @@ final class XmlPartReader implements Closeable {
     }
 
     /** Moves to the next tag and skips text. Returns false at the end. */
-    boolean next() throws IOException {
+    public boolean next() throws IOException {
         while (true) {
             int event = step();
             if (event == XMLStreamConstants.END_DOCUMENT) {
@@ -78,6 +111,63 @@ final class XmlPartReader implements Closeable {
                 return true;
             }
         }
+    }
+
+    /** Moves to the next tag inside the current document, and appends the text before it while that has at most so many characters. */
+    public void next(StringBuilder text, int most) throws IOException {
+        for (int event = step();
+                event != XMLStreamConstants.START_ELEMENT && event != XMLStreamConstants.END_ELEMENT;
+                event = step()) {
+            if (event == XMLStreamConstants.END_DOCUMENT) {
+                throw new IOException("its XML ends in the middle");
+            }
+            if ((event == XMLStreamConstants.CHARACTERS || event == XMLStreamConstants.CDATA)
+                    && text.length() <= most) {
+                text.append(reader.getTextCharacters(), reader.getTextStart(), reader.getTextLength());
+            }
+        }
+    }
+
+    /** The name of the current tag, without its prefix. */
+    public String name() {
+        return reader.getLocalName();
+    }
+
+    /** How many elements are open. */
+    public int depth() {
+        return depth;
+    }
+
+    /** The line of the current tag, from 1. */
+    int line() {
+        return reader.getLocation().getLineNumber();
+    }
+
+    /** The attributes of the current element in their order, except those of XML Schema. Of equal local names the last counts. */
+    public Map<String, String> attributes() {
+        Map<String, String> attributes = new LinkedHashMap<>();
+        for (int i = 0; i < reader.getAttributeCount(); i++) {
+            if (!"xsi".equals(reader.getAttributePrefix(i))) {
+                attributes.put(reader.getAttributeLocalName(i), reader.getAttributeValue(i));
+            }
+        }
+        return attributes;
+    }
+
+    /** Whether an attribute is true. */
+    public boolean flag(String name) {
+        return attribute(name)
+                .filter(value -> value.equals("1") || value.equals("true"))
+                .isPresent();
+    }
+
+    /** An attribute that is a count or an index, or a default if it is missing. */
+    public int count(String name, int missing) throws IOException {
+        int count = attribute(name).map(Integer::parseInt).orElse(missing);
+        if (count < 0 || count > MAX_COUNT) {
+            throw new IOException(name + " is " + count);
+        }
+        return count;
     }
 
     private int step() throws IOException {
@@ -96,7 +186,7 @@ final class XmlPartReader implements Closeable {
                 depth--;
             }
             if (depth > MAX_DEPTH || names.size() > MAX_NAMES) {
-                throw new IOException("its XML is deeper or more varied than any workbook's");
+                throw new IOException("its XML has more than " + MAX_DEPTH + " levels or " + MAX_NAMES + " names");
             }
             return event;
         } catch (XMLStreamException e) {
@@ -109,22 +199,22 @@ final class XmlPartReader implements Closeable {
     }
 
     /** Whether the current tag opens an element. */
-    boolean isStart() {
+    public boolean isStart() {
         return reader.isStartElement();
     }
 
     /** Whether the current tag opens an element of that name, in any namespace. */
-    boolean starts(String name) {
+    public boolean starts(String name) {
         return isStart() && reader.getLocalName().equals(name);
     }
 
     /** Whether the current tag closes an element of that name. */
-    boolean ends(String name) {
+    public boolean ends(String name) {
         return reader.isEndElement() && reader.getLocalName().equals(name);
     }
 
     /** An attribute of the current element, in any namespace. */
-    Optional<String> attribute(String name) {
+    public Optional<String> attribute(String name) {
         for (int i = 0; i < reader.getAttributeCount(); i++) {
             if (reader.getAttributeLocalName(i).equals(name)) {
                 return Optional.of(reader.getAttributeValue(i));
@@ -138,7 +228,7 @@ final class XmlPartReader implements Closeable {
      *
      * @return empty if it is longer than {@code most} characters
      */
-    Optional<String> text(int most) throws IOException {
+    public Optional<String> text(int most) throws IOException {
         StringBuilder text = new StringBuilder();
         int outside = depth - 1;
         boolean fits = true;

@@ -1,0 +1,134 @@
+package io.landfall.engine.layout;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.LeftOut;
+import io.landfall.contract.reading.Table;
+import io.landfall.format.record.Row;
+import io.landfall.format.sheet.Book;
+import io.landfall.format.sheet.Sheet;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Finds the tables of a workbook. Below its header a sheet is judged by the rules for text, in {@link TableFinder}. */
+public final class BookFinder {
+
+    private final TableFinder.Terms terms;
+    private final DatasetContract contract;
+    private final Decisions decisions;
+    private final ColumnNames names;
+    private final Map<String, String> parameters = new HashMap<>();
+
+    /** Finds those of one workbook. */
+    public BookFinder(TableFinder.Terms terms) {
+        this.terms = terms;
+        this.contract = terms.contract();
+        this.decisions = terms.decisions();
+        this.names = new ColumnNames(contract);
+    }
+
+    /** A layout for each sheet that is read; there is at least one. */
+    public List<Table> tables(int entry, Book book) throws IOException {
+        List<Sheet> sheets = new SheetChoice(contract, decisions).of(book);
+        Map<Sheet, Table> tables = new LinkedHashMap<>();
+        RepeatedSheets repeated = new RepeatedSheets();
+        for (Sheet sheet : sheets) {
+            Table table = decisions.onSheet(sheets.size() > 1 ? sheet.name() : "", () -> table(entry, sheet));
+            tables.put(sheet, table);
+            if (sheets.size() > 1) {
+                repeated.add(sheet, table, contract.columns());
+            }
+        }
+        for (Sheet sheet : repeated.find()) {
+            if (!SheetChoice.isWanted(
+                    sheet, Message.of("sheet.repeats").with("sheet", Decisions.shown(sheet.name())), decisions)) {
+                tables.remove(sheet);
+            }
+        }
+        return List.copyOf(tables.values());
+    }
+
+    /** What the title lines say; the first sheet wins. */
+    public Map<String, String> parameters() {
+        return parameters;
+    }
+
+    private Table table(int entry, Sheet sheet) throws IOException {
+        SheetHead whole = head(SheetHead.of(sheet, contract))
+                .settled(contract.columns().stream().map(Column::position).collect(Collectors.toSet()));
+        int[] known = new ColumnNames(whole.local(contract))
+                .matchWithPositions(whole.frame().names(), false);
+        CrossTable.match(contract, whole.frame(), known);
+        SheetHead head = SideTables.settle(whole, field -> known[field] >= 0, decisions);
+        head.parameters().forEach(parameters::putIfAbsent);
+        Table table = new TableFinder(new TableFinder.Terms(head.local(contract), decisions, terms.declared()))
+                .ofSheet(entry, head);
+        SkippedLines skipped = new SkippedLines(table.lines().skipped());
+        LeftOut hidden = LineAccount.of(
+                LeftOut.Kind.BLANK,
+                sheet.hiddenLines().filter(line -> line >= table.lines().body() && !skipped.contains(line)));
+        if (hidden.count() > 0) {
+            decisions.note(Message.of("sheet.hidden-rows").with("lines", Phrases.some(hidden.first(), hidden.count())));
+        }
+        noteMergedAmounts(sheet, table);
+        return table;
+    }
+
+    private void noteMergedAmounts(Sheet sheet, Table table) {
+        int[] columnOfField = table.fields().columnOfField();
+        sheet.merges().stream()
+                .filter(merge -> merge.top() >= table.lines().body()
+                        && merge.left() < columnOfField.length
+                        && merge.bottom() > merge.top()
+                        && sheet.hasLine(merge.top() + 1))
+                .map(merge -> columnOfField[merge.left()])
+                .filter(index -> index >= 0)
+                .distinct()
+                .map(contract.columns()::get)
+                .filter(column ->
+                        column.type() instanceof ColumnType.Decimal || column.type() instanceof ColumnType.Float64)
+                .forEach(column -> decisions.note(
+                        Message.of("sheet.merged-numbers").with("column", Decisions.shown(column.source()))));
+    }
+
+    /** What is declared is the first candidate for a file that release 1.0 sealed. */
+    private SheetHead head(SheetHead sheet) throws IOException {
+        List<Row> rows = sheet.frame().rows();
+        if (rows.stream().allMatch(row -> row.filled() == 0)) {
+            throw new UnreadableFileException("empty", Message.of("text.empty"));
+        }
+        boolean hasHeader = contract.csv().header().present();
+        int declared = SheetHead.before(rows, contract.csv().header().skipLines() + 1L);
+        if (decisions.neverWaits() && declared < rows.size()) {
+            Frame frame = Frame.of(rows, declared, declared + (hasHeader ? 1 : 0));
+            if (2 * names.count(frame.names()) > names.inFile().size()
+                    || contract.columns().stream().anyMatch(column -> column.position() > 0)) {
+                return sheet.with(frame);
+            }
+        }
+        DeclaredHead rules = new DeclaredHead(contract, decisions);
+        if (!hasHeader) {
+            return sheet.with(rules.withoutDeclaredHeader(rows, declared, sheet.local(contract)));
+        }
+        Optional<Frame> named = names.findHeader(rows);
+        if (named.isEmpty()) {
+            return sheet.with(rules.withoutNames(rows));
+        }
+        Frame merged = sheet.withMerges(named.get());
+        Frame frame = rules.confirmed(
+                names.count(merged.names()) >= names.count(named.get().names()) ? merged : named.get(), rows);
+        return sheet.with(frame.withNames(IntStream.range(0, sheet.columns().size())
+                .mapToObj(field -> field < frame.names().size() ? frame.names().get(field) : "")
+                .toList()));
+    }
+}

@@ -1,0 +1,67 @@
+package io.landfall.engine.layout;
+
+import io.landfall.format.sheet.Book;
+import io.landfall.format.sheet.Sheet;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Chooses the sheets of a workbook for which there is no contract: the first sizeable table, and those with its columns. */
+public final class GuessedSheets {
+
+    private GuessedSheets() {}
+
+    /** The names in a sheet's header, and how many cells are below them. */
+    private record Shape(Sheet sheet, Set<String> names, int width, long cells, boolean hasTypes) {
+        boolean isLike(Shape other) {
+            long common = names.stream().filter(other.names::contains).count();
+            return names.isEmpty()
+                    ? other.names.isEmpty() && width == other.width
+                    : 5 * common >= 4L * Math.max(names.size(), other.names.size());
+        }
+    }
+
+    /** The sheets in their order; there is at least one. */
+    public static List<Sheet> of(Book book) throws IOException {
+        List<Shape> shapes = new ArrayList<>();
+        for (Sheet sheet : SheetChoice.visible(book)) {
+            Frame frame = SheetHead.guess(sheet, new Decisions(Map.of(), Decisions.Asker.ASSUME))
+                    .frame();
+            RowShape shape = frame.shape();
+            shapes.add(new Shape(
+                    sheet,
+                    frame.names().stream()
+                            .filter(name -> !name.isEmpty())
+                            .map(HeaderKey::of)
+                            .collect(Collectors.toSet()),
+                    shape.used(),
+                    shape.used() * sheet.lines(frame.bodyLine()).count(),
+                    shape.hasTypes()));
+        }
+        Map<Set<String>, Long> sizes =
+                shapes.stream().collect(Collectors.toMap(Shape::names, GuessedSheets::weight, Long::sum));
+        long largest = Collections.max(sizes.values());
+        Shape main = shapes.stream()
+                .filter(shape -> 2 * sizes.getOrDefault(shape.names(), 0L) >= largest)
+                .findFirst()
+                .orElseThrow();
+        return shapes.stream().filter(main::isLike).map(Shape::sheet).toList();
+    }
+
+    /** Covers and lists of codes are narrow, and rarely have amounts or dates. */
+    private static long weight(Shape shape) {
+        return shape.cells()
+                * Math.min(shape.width(), 6)
+                * (shape.hasTypes() ? 4 : 1)
+                * (shape.names().isEmpty() ? 1 : 2);
+    }
+
+    /** The first table of a sheet. */
+    public static SheetHead head(Sheet sheet, Decisions decisions) throws IOException {
+        return SideTables.settle(SheetHead.guess(sheet, decisions).settled(Set.of()), field -> false, decisions);
+    }
+}

@@ -1,0 +1,198 @@
+package io.landfall.engine.layout;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Fields;
+import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
+import io.landfall.format.sheet.BookBuilder;
+import io.landfall.format.sheet.Sheet;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Where a table is on its sheet.
+ *
+ * @param columns the sheet's column of each field, from 0; those without any cell are no fields
+ * @param margin columns to the left that have only titles, labels and the like; these count as cells of the first field
+ */
+public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin, Frame frame) {
+
+    private static final long MAX_CELLS = 500_000_000;
+    private static final int MAX_HEIGHT = 6;
+
+    /** The first rows of a sheet, before its header is known. */
+    static SheetHead of(Sheet sheet, DatasetContract contract) throws IOException {
+        int width = sheet.columns().max().orElse(-1) + 1;
+        return of(
+                sheet,
+                IntStream.concat(
+                        sheet.columns(),
+                        contract.columns().stream()
+                                .mapToInt(column -> column.position() - 1)
+                                .filter(column -> column >= 0 && column < width)));
+    }
+
+    private static SheetHead of(Sheet sheet, IntStream used) throws IOException {
+        List<Integer> columns = used.distinct().sorted().boxed().toList();
+        if (sheet.lines(1).count() * columns.size() > MAX_CELLS) {
+            throw BookBuilder.tooLarge(Message.of("sheet.limit.cells").with("max", MAX_CELLS));
+        }
+        return new SheetHead(
+                sheet,
+                columns,
+                List.of(),
+                Frame.of(Delimiters.head(sheet.grid(fieldOfColumn(columns, List.of()), 1, false)), 0, 0));
+    }
+
+    /** Finds the first table of a sheet without a contract. */
+    static SheetHead guess(Sheet sheet, Decisions decisions) throws IOException {
+        return of(sheet, sheet.columns()).guessed(decisions);
+    }
+
+    SheetHead guessed(Decisions decisions) throws IOException {
+        return with(withMerges(GuessedHeader.find(firstTable(frame.rows()), decisions)));
+    }
+
+    /** The rows before a second table, which would blur what the first one looks like. */
+    private static List<Row> firstTable(List<Row> rows) {
+        int header = -1;
+        int data = 0;
+        int gap = -1;
+        for (int at = 0; at < rows.size(); at++) {
+            Row row = rows.get(at);
+            gap = gap < 0 && at > 0 && row.line() > rows.get(at - 1).line() + 1 ? at : gap;
+            if (row.filled() < 2) {
+                continue;
+            }
+            if (row.texts().stream().anyMatch(text -> CellKind.of(text).isTyped())) {
+                data += header >= 0 && row.filled() > 2 && gap < 0 ? 1 : 0;
+            } else if (data < 2) {
+                header = row.filled() > 2 ? at : header;
+                data = 0;
+            } else if (gap >= 0 && !row.cells().equals(rows.get(header).cells())) {
+                return rows.subList(0, gap);
+            }
+            gap = -1;
+        }
+        return rows;
+    }
+
+    /** A frame with all rows that the merged cells of its header cover. */
+    Frame withMerges(Frame found) {
+        if (found.header().isEmpty()) {
+            return found;
+        }
+        long top = found.firstLine();
+        long bottom = found.header().get(found.header().size() - 1).line();
+        for (int round = 0; round < 2; round++) {
+            for (Sheet.Merge merge : sheet.merges()) {
+                int field = merge.top() > bottom || merge.bottom() < top ? -1 : columns.indexOf(merge.left());
+                if (field >= 0
+                        && merge.bottom() - merge.top() < MAX_HEIGHT
+                        && found.below().stream().anyMatch(row -> row.line() > merge.bottom() && !row.isBlank(field))) {
+                    top = Math.min(top, merge.top());
+                    bottom = Math.max(bottom, merge.bottom());
+                }
+            }
+        }
+        List<Row> rows = found.rows();
+        int from = before(rows, top);
+        int to = before(rows, bottom + 1);
+        if (to - from == found.header().size()) {
+            return found;
+        }
+        Frame taller = Frame.of(rows, from, to);
+        return taller.withUnits(UnitRows.count(taller.below(), taller.shape()));
+    }
+
+    /** How many of the rows are above a line. */
+    static int before(List<Row> rows, long line) {
+        return (int) rows.stream().filter(row -> row.line() < line).count();
+    }
+
+    SheetHead with(Frame other) {
+        return new SheetHead(sheet, columns, margin, other);
+    }
+
+    /** The same with only the columns of the table, and with merged cells repeated in the body. */
+    SheetHead settled(Set<Integer> positions) throws IOException {
+        RowShape shape = frame.shape();
+        int first = IntStream.range(0, columns.size())
+                .filter(field -> positions.contains(columns.get(field) + 1)
+                        || !frame.names().get(field).isEmpty()
+                        || (shape.kinds().get(field) != CellKind.EMPTY
+                                && frame.below().stream()
+                                        .anyMatch(row -> !row.isBlank(field)
+                                                && row.filled() > 2
+                                                && shape.fit(row).bad() == 0
+                                                && Totals.labelField(row) < 0))
+                        || frame.header().isEmpty()
+                        || columns.size() <= 2)
+                .findFirst()
+                .orElse(0);
+        return only(first, columns.size(), columns.subList(0, first));
+    }
+
+    /** The same with the fields from one to before another. */
+    SheetHead only(int from, int to, List<Integer> left) throws IOException {
+        SheetHead narrow = new SheetHead(sheet, columns.subList(from, to), left, frame);
+        int titles = frame.titles().size();
+        int header = titles + frame.header().size();
+        int above = header + frame.units().size();
+        List<Row> top =
+                sheet.grid(fieldOfColumn(narrow.columns, left), 1, false).first(above, Integer.MAX_VALUE);
+        List<Row> rows =
+                firstTable(Stream.concat(top.subList(titles, header).stream(), Delimiters.head(narrow.body()).stream())
+                        .toList());
+        return narrow.with(new Frame(
+                frame.titles(),
+                top.subList(titles, header),
+                top.subList(header, above),
+                frame.names().subList(from, to),
+                rows.subList(Math.min(rows.size(), header - titles), rows.size())));
+    }
+
+    /** The rows below the header. */
+    public Grid body() {
+        return sheet.grid(fieldOfColumn(columns, margin), frame.bodyLine(), true);
+    }
+
+    private static int[] fieldOfColumn(List<Integer> columns, List<Integer> margin) {
+        int[] fields = new int[columns.isEmpty() ? 0 : columns.get(columns.size() - 1) + 1];
+        Arrays.fill(fields, -1);
+        margin.forEach(column -> fields[column] = 0);
+        IntStream.range(0, columns.size()).forEach(field -> fields[columns.get(field)] = field);
+        return fields;
+    }
+
+    /** A contract with the positions of this table's fields in place of the sheet's columns. */
+    DatasetContract local(DatasetContract contract) {
+        return contract.writtenAs(
+                contract.format(),
+                contract.place(),
+                contract.columns().stream()
+                        .map(column -> column.writtenAs(
+                                column.source(), columns.indexOf(column.position() - 1) + 1, column.type()))
+                        .toList());
+    }
+
+    /** Fields by the sheet's columns in place of this table's. */
+    Fields onSheet(Fields fields) {
+        int[] columnOfField = fields.columnOfField();
+        return Fields.of(IntStream.of(fieldOfColumn(columns, List.of()))
+                        .map(field -> field < 0 ? -1 : columnOfField[field])
+                        .toArray())
+                .withPeriods(fields.periods());
+    }
+
+    /** What its title lines say. */
+    public Map<String, String> parameters() {
+        return TitleParameters.of(frame.titles());
+    }
+}

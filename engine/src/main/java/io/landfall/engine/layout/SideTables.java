@@ -1,0 +1,92 @@
+package io.landfall.engine.layout;
+
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.format.record.Row;
+import io.landfall.format.sheet.Sheet;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/** Asks about a second table beside the first: behind an empty column, with the same names or another length. */
+final class SideTables {
+
+    private SideTables() {}
+
+    /**
+     * The head with the fields that are to be read.
+     *
+     * @param isWanted whether a field is known to be a column
+     */
+    static SheetHead settle(SheetHead head, IntPredicate isWanted, Decisions decisions) throws IOException {
+        List<String> names = head.frame().names();
+        List<Integer> named = IntStream.range(0, names.size())
+                .filter(field -> !names.get(field).isEmpty())
+                .boxed()
+                .toList();
+        for (int i = 2; i + 1 < named.size(); i++) {
+            int field = named.get(i);
+            if (!isGap(
+                    head, head.columns().get(named.get(i - 1)), head.columns().get(field))) {
+                continue;
+            }
+            boolean wantsRight = IntStream.range(field, names.size()).anyMatch(isWanted);
+            if ((wantsRight && IntStream.range(0, field).anyMatch(isWanted))
+                    || (lastLine(head, 0, field) == lastLine(head, field, names.size())
+                            && !names.get(field).equals(names.get(named.get(0))))) {
+                continue;
+            }
+            List<Integer> others = wantsRight ? named.subList(0, i) : named.subList(i, named.size());
+            if (!isOtherTable(head, others, decisions)) {
+                return head;
+            }
+            return wantsRight ? head.only(field, names.size(), List.of()) : head.only(0, field, head.margin());
+        }
+        return head;
+    }
+
+    private static boolean isGap(SheetHead head, int left, int right) {
+        int before = head.columns().indexOf(right - 1);
+        return right - left > 1
+                && (before < 0 || head.frame().shape().kinds().get(before) == CellKind.EMPTY)
+                && head.sheet().merges().stream()
+                        .noneMatch(merge -> merge.top() >= head.frame().firstLine()
+                                && merge.left() <= left
+                                && merge.right() >= right - 1);
+    }
+
+    private static long lastLine(SheetHead head, int from, int to) {
+        return head.frame().below().stream()
+                .filter(row -> Totals.labelField(row) < 0
+                        && IntStream.range(from, to)
+                                        .filter(field -> !row.isBlank(field))
+                                        .count()
+                                > 1)
+                .mapToLong(Row::line)
+                .max()
+                .orElse(0);
+    }
+
+    private static boolean isOtherTable(SheetHead head, List<Integer> fields, Decisions decisions)
+            throws UnreadableFileException {
+        Question question = new Question(
+                Question.Kind.SECOND_TABLE,
+                "beside",
+                head.frame().scope(),
+                Message.of("sheet.beside")
+                        .with("column", Sheet.letters(head.columns().get(fields.get(0))))
+                        .with(
+                                "names",
+                                Decisions.listed(fields.stream()
+                                        .map(head.frame().names()::get)
+                                        .toList())),
+                List.of(
+                        new Choice(Totals.LEAVE_OUT, Message.of("sheet.beside.leave-out")),
+                        new Choice(Totals.KEEP, Message.of("sheet.beside.keep")),
+                        Decisions.refusal()));
+        return decisions.decide(question, Totals.KEEP).equals(Totals.LEAVE_OUT);
+    }
+}

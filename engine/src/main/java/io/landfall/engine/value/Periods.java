@@ -1,0 +1,78 @@
+package io.landfall.engine.value;
+
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.reading.Spelling.DateOrder;
+import io.landfall.engine.value.Vocabulary.Meaning;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the headers of a cross table: years, quarters, months, weeks and days. */
+public final class Periods {
+
+    private static final Pattern YEAR = Pattern.compile("(?<!\\d)(19|20|21)\\d\\d(?!\\d)");
+    private static final Pattern PART = Pattern.compile("\\d+|\\p{L}+");
+    private static final Pattern ROMAN = Pattern.compile("I{1,3}|IV");
+    private static final int MAX_LENGTH = 40;
+    private static final int MAX_NUMBER = 53;
+
+    private Periods() {}
+
+    /** Whether a header is a period and nothing else. */
+    public static boolean isPeriod(String header) {
+        if (header.length() > MAX_LENGTH || header.contains("%")) {
+            return false;
+        }
+        List<String> parts = parts(header).stream()
+                .filter(part -> !Vocabulary.is(Meaning.PERIOD, part))
+                .toList();
+        return WrittenTime.of(header).flatMap(WrittenTime::date).isPresent()
+                || (!parts.isEmpty()
+                        && parts.size() <= 2
+                        && parts.stream()
+                                .allMatch(part -> Vocabulary.month(part) > 0
+                                        || YEAR.matcher(part).matches()
+                                        || ROMAN.matcher(part).matches()
+                                        || number(part) > 0));
+    }
+
+    /** Whether a period is a quarter, a week or the like, or a bare year: beside months, such a column is their total. */
+    public static boolean isCoarse(String header) {
+        return firstDay(header).isEmpty() && parts(header).stream().noneMatch(part -> Vocabulary.month(part) > 0);
+    }
+
+    /** The first day of a day, or of a month with its year. Empty for other periods, and if the order of day and month is open. */
+    public static Optional<LocalDate> firstDay(String header) {
+        Optional<WrittenDate> date = WrittenTime.of(header).flatMap(WrittenTime::date);
+        if (date.isPresent()) {
+            return date.filter(day -> day.fixed().isPresent() || header.contains("."))
+                    .flatMap(day -> day.day(DateOrder.DMY, WrittenTime.ANY_FIRST_YEAR));
+        }
+        Matcher year = YEAR.matcher(header);
+        List<String> others = parts(year.replaceFirst(" "));
+        int month = others.size() == 1 && number(others.get(0)) > 0
+                ? number(others.get(0))
+                : others.stream().mapToInt(Vocabulary::month).max().orElse(0);
+        return year.reset().find() && month >= 1 && month <= 12
+                ? Optional.of(LocalDate.of(Integer.parseInt(year.group()), month, 1))
+                : Optional.empty();
+    }
+
+    /** The text that a header gives to a column of a type. */
+    public static String valueOf(String header, ColumnType type) {
+        return type instanceof ColumnType.Date || type instanceof ColumnType.Timestamp
+                ? firstDay(header).map(LocalDate::toString).orElse(header)
+                : header;
+    }
+
+    private static List<String> parts(String header) {
+        return PART.matcher(header).results().map(MatchResult::group).toList();
+    }
+
+    private static int number(String part) {
+        return part.matches("\\d\\d?") && Integer.parseInt(part) <= MAX_NUMBER ? Integer.parseInt(part) : 0;
+    }
+}

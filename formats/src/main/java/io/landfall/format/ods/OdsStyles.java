@@ -1,0 +1,57 @@
+package io.landfall.format.ods;
+
+import io.landfall.format.record.CellType;
+import io.landfall.format.sheet.NumberStyle;
+import io.landfall.format.xml.XmlPartReader;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** The styles that hide a sheet, add zeros to a number, or let hours pass 24. */
+final class OdsStyles {
+
+    private static final int MAX_STYLES = 100_000;
+    private static final int MAX_NAME_LENGTH = 200;
+    private static final int MAX_DIGITS = 40;
+
+    private final Map<String, NumberStyle> formats = new HashMap<>();
+    private final Map<String, String> formatOfStyle = new HashMap<>();
+    private final Set<String> hidden = new HashSet<>();
+    private String current = "";
+
+    /** Looks at the current tag. */
+    void see(XmlPartReader xml) throws IOException {
+        if (!xml.isStart() || formats.size() + formatOfStyle.size() + hidden.size() > MAX_STYLES) {
+            return;
+        }
+        if (xml.name().endsWith("style")) {
+            current = name(xml, "name");
+        }
+        if (xml.starts("style")) {
+            formatOfStyle.put(current, name(xml, "data-style-name"));
+        } else if (xml.starts("table-properties") && name(xml, "display").equals("false")) {
+            hidden.add(current);
+        } else if (xml.starts("time-style") && name(xml, "truncate-on-overflow").equals("false")) {
+            formats.put(current, NumberStyle.of(CellType.DURATION));
+        } else if (xml.starts("number") && xml.count("decimal-places", 0) == 0) {
+            formats.put(
+                    current, NumberStyle.ofCode("0".repeat(Math.min(MAX_DIGITS, xml.count("min-integer-digits", 1)))));
+        }
+    }
+
+    private static String name(XmlPartReader xml, String attribute) {
+        return xml.attribute(attribute)
+                .filter(name -> name.length() <= MAX_NAME_LENGTH)
+                .orElse("");
+    }
+
+    boolean hides(String style) {
+        return hidden.contains(style);
+    }
+
+    NumberStyle of(String style) {
+        return formats.getOrDefault(formatOfStyle.getOrDefault(style, ""), NumberStyle.PLAIN);
+    }
+}

@@ -1,0 +1,22 @@
+package io.landfall.format.record;
+
+import java.util.AbstractList;
+
+/** The cells of a {@link Row} of a sheet, which knows more than their texts. */
+public abstract class TypedCells extends AbstractList<String> {
+
+    /** The type of a cell. */
+    public abstract CellType type(int field);
+
+    /** Whether a cell shows nothing. */
+    public abstract boolean isBlank(int field);
+
+    /** Whether a formula adds up cells above its own. */
+    public abstract boolean hasSum();
+
+    /** Whether a cell is merged across several columns. */
+    public abstract boolean isMergedAcross();
+
+    /** Whether all cells are formulas that give zero or nothing, as in the spare rows of a form. */
+    public abstract boolean isSpare();
+}

@@ -1,0 +1,120 @@
+package io.landfall.format.sheet;
+
+import io.landfall.contract.dataset.FileFormat;
+import io.landfall.format.container.Container;
+import io.landfall.format.source.ContentLimits;
+import io.landfall.format.source.Original;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SeekableByteChannel;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps a few large workbooks for a short time, so that processing finds the cells that landing has decoded in the same process.
+ * They are known by the hash of their bytes, so a miss costs only time.
+ */
+public final class RecentBooks {
+
+    private static final int MIN_BYTES = 256 << 10;
+    private static final int MAX_BOOKS = 4;
+    private static final int SECONDS_KEPT = 60;
+    private static final Map<String, Book> BOOKS = new LinkedHashMap<>();
+
+    /** What a container remembers of its last workbook. */
+    private record Decoded(FileFormat format, int entry, String key, Book book) implements Closeable {
+        @Override
+        public void close() throws IOException {
+            book.close();
+        }
+    }
+
+    private RecentBooks() {}
+
+    static Book of(BookFormat format, Container container, int entry) throws IOException {
+        Optional<Decoded> last = container
+                .attached(Decoded.class)
+                .filter(known -> known.entry() == entry && known.format() == format.id());
+        if (last.isPresent()) {
+            return last.get().book();
+        }
+        Original data = container.seekable(entry);
+        try {
+            String key = data.length() < MIN_BYTES ? "" : format.id() + sha256(data) + container.limits();
+            Optional<Book> recent = find(key);
+            Book book = recent.isPresent() ? recent.get() : decode(format, data, container.limits());
+            container.attach(new Decoded(format.id(), entry, key, book));
+            if (!key.isEmpty()) {
+                keep(key, book);
+            }
+            return book;
+        } finally {
+            if (data instanceof Closeable temporary) {
+                temporary.close();
+            }
+        }
+    }
+
+    /** Says that no one else will ask for the last workbook of a container. */
+    public static void forget(Container container) {
+        container.attached(Decoded.class).ifPresent(last -> drop(last.key()));
+    }
+
+    private static Book decode(BookFormat format, Original data, ContentLimits limits) throws IOException {
+        CellStore store = new CellStore();
+        try {
+            BookBuilder builder = new BookBuilder(store, limits, data.length());
+            format.decode(data, limits, builder);
+            return builder.build();
+        } catch (IOException | RuntimeException e) {
+            store.close();
+            throw BookFormat.classified(e);
+        }
+    }
+
+    private static String sha256(Original data) throws IOException {
+        try (SeekableByteChannel in = data.open()) {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            for (ByteBuffer block = ByteBuffer.allocate(MIN_BYTES); in.read(block) >= 0; block.clear()) {
+                digest.update(block.flip());
+            }
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+
+    private static synchronized Optional<Book> find(String key) {
+        return Optional.ofNullable(BOOKS.get(key)).map(Book::share);
+    }
+
+    private static synchronized void keep(String key, Book book) {
+        if (BOOKS.containsKey(key)) {
+            return;
+        }
+        if (BOOKS.size() == MAX_BOOKS) {
+            drop(BOOKS.keySet().iterator().next());
+        }
+        BOOKS.put(key, book.share());
+        CompletableFuture.delayedExecutor(SECONDS_KEPT, TimeUnit.SECONDS).execute(() -> drop(key));
+    }
+
+    private static synchronized void drop(String key) {
+        Book book = BOOKS.remove(key);
+        try {
+            if (book != null) {
+                book.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("can't close the temporary file of a workbook", e);
+        }
+    }
+}

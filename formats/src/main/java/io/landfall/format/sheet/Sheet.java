@@ -1,0 +1,117 @@
+package io.landfall.format.sheet;
+
+import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
+import io.landfall.format.source.UnreadableFileException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** One sheet of a {@link Book}. Lines are the numbers of its rows, from 1; columns count from 0. Only {@link BookBuilder} changes it. */
+public final class Sheet {
+
+    final CellStore store;
+    final List<Integer> blocks = new ArrayList<>();
+    final BitSet lines = new BitSet();
+    final BitSet hiddenLines = new BitSet();
+    final BitSet mergedAcross = new BitSet();
+    final BitSet columns = new BitSet();
+    final List<Merge> merges = new ArrayList<>();
+    boolean hidden;
+    boolean from1904;
+
+    /** Whether the zeros that its formulas have stored are only placeholders. */
+    boolean isUncalculated;
+
+    Optional<UnreadableFileException> failure = Optional.empty();
+
+    private final String name;
+
+    /** Merged cells, by their first and last lines and columns. */
+    public record Merge(int top, int bottom, int left, int right) {}
+
+    Sheet(String name, boolean hidden, CellStore store) {
+        this.name = name;
+        this.hidden = hidden;
+        this.store = store;
+    }
+
+    /** The letters of a column. */
+    public static String letters(int column) {
+        StringBuilder letters = new StringBuilder();
+        for (int rest = column + 1; rest > 0; rest = (rest - 1) / 26) {
+            letters.insert(0, (char) ('A' + (rest - 1) % 26));
+        }
+        return letters.toString();
+    }
+
+    /** Unique in its workbook; empty if the format has no sheets. */
+    public String name() {
+        return name;
+    }
+
+    /** Whether a person who opens the workbook does not see it. */
+    public boolean isHidden() {
+        return hidden;
+    }
+
+    /** Whether it is known to have no cells. */
+    public boolean isEmpty() {
+        return lines.isEmpty() && failure.isEmpty();
+    }
+
+    /** Whether it was decoded; otherwise reading its rows throws the cause. */
+    public boolean isIntact() {
+        return failure.isEmpty();
+    }
+
+    /** The lines that have cells, from one on. */
+    public IntStream lines(long first) {
+        return lines.stream().filter(line -> line >= first);
+    }
+
+    /** Whether a line has cells. */
+    public boolean hasLine(int line) {
+        return lines.get(line);
+    }
+
+    /** The lines without cells, from one to the last row. */
+    public IntStream emptyLines(long first) {
+        return IntStream.range((int) first, lines.length()).filter(line -> !lines.get(line));
+    }
+
+    /** The lines with cells that are hidden or filtered out. */
+    public IntStream hiddenLines() {
+        return hiddenLines.stream();
+    }
+
+    /** The columns that have cells. */
+    public IntStream columns() {
+        return columns.stream();
+    }
+
+    /** From top to bottom. Those within one row are known only near the top, where headers are. */
+    public List<Merge> merges() {
+        return Collections.unmodifiableList(merges);
+    }
+
+    /**
+     * Its rows from a line on.
+     *
+     * @param fieldOfColumn for each column the field that it fills, or -1; of several cells the last one counts
+     * @param mergesDown whether a merged cell that begins in these rows is the value of each of its rows
+     */
+    public Grid grid(int[] fieldOfColumn, long first, boolean mergesDown) {
+        return taker -> {
+            SheetCursor rows = new SheetCursor(this, fieldOfColumn, first, mergesDown);
+            while (rows.next()) {
+                if (!taker.take(new Row(rows.line(), rows.cells()))) {
+                    return;
+                }
+            }
+        };
+    }
+}

@@ -1,0 +1,147 @@
+package io.landfall.format.sheet;
+
+import io.landfall.format.record.BoundedBytes;
+import io.landfall.format.record.CellType;
+import io.landfall.format.record.JsonWriter;
+import io.landfall.format.record.RecordLimits;
+import io.landfall.format.record.Row;
+import io.landfall.format.record.TypedCells;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** A view of a stored row. Texts are made only when they are asked for. */
+final class SheetRow extends TypedCells {
+
+    final byte[] data;
+
+    /** Where the cell of each field is; 0 if it has none. */
+    final int[] places;
+
+    private final Sheet sheet;
+    private final int start;
+    private final int flagsOfAny;
+    private final int flagsOfAll;
+
+    SheetRow(Sheet sheet, byte[] data, int start, int[] fieldOfColumn, int fields) {
+        this.sheet = sheet;
+        this.data = data;
+        this.start = start;
+        this.places = new int[fields];
+        int any = 0;
+        int all = -1;
+        int end = StoredCell.end(data, start);
+        for (int at = start + StoredCell.HEAD; at < end; at = StoredCell.end(data, at)) {
+            int column = StoredCell.column(data, at);
+            int flags = StoredCell.flags(data, at);
+            any |= flags & StoredCell.CUT;
+            if (column < fieldOfColumn.length && fieldOfColumn[column] >= 0) {
+                places[fieldOfColumn[column]] = at;
+                any |= flags;
+                all &= flags;
+            }
+        }
+        this.flagsOfAny = any;
+        this.flagsOfAll = all;
+    }
+
+    @Override
+    public int size() {
+        return places.length;
+    }
+
+    @Override
+    public String get(int field) {
+        if (places[field] == 0) {
+            return "";
+        }
+        return type(field) == CellType.FORMULA ? BookBuilder.NO_VALUE : StoredCell.text(data, places[field]);
+    }
+
+    @Override
+    public CellType type(int field) {
+        int at = places[field];
+        if (at == 0) {
+            return CellType.UNKNOWN;
+        }
+        return sheet.isUncalculated && (StoredCell.flags(data, at) & StoredCell.CALCULATED) != 0
+                ? CellType.FORMULA
+                : StoredCell.type(data, at);
+    }
+
+    @Override
+    public boolean isBlank(int field) {
+        if (places[field] == 0) {
+            return true;
+        }
+        int first = data[places[field] + StoredCell.HEAD] & 0xFF;
+        // In UTF-8 every kind of space begins with one of these.
+        return (first <= ' ' || first == 0xC2 || first >= 0xE2)
+                && Row.trimmed(get(field)).isEmpty();
+    }
+
+    @Override
+    public boolean hasSum() {
+        return (flagsOfAny & StoredCell.SUM) != 0;
+    }
+
+    @Override
+    public boolean isMergedAcross() {
+        return sheet.mergedAcross.get(StoredCell.line(data, start));
+    }
+
+    @Override
+    public boolean isSpare() {
+        return (flagsOfAll & StoredCell.CALCULATED) != 0
+                && !hasSum()
+                && IntStream.range(0, size())
+                        .allMatch(field -> isBlank(field)
+                                || type(field).isFaulty()
+                                || get(field).equals("0"));
+    }
+
+    int bytes() {
+        return StoredCell.length(data, start);
+    }
+
+    boolean isCut() {
+        return (flagsOfAny & StoredCell.CUT) != 0;
+    }
+
+    /** Whether any cell, in a field or not, has a stored value. */
+    boolean hasValues() {
+        return StoredCell.type(data, start + StoredCell.HEAD) != CellType.FORMULA || !values().isEmpty();
+    }
+
+    /** Where the cells with stored values are, by their columns. */
+    SortedMap<Integer, Integer> values() {
+        SortedMap<Integer, Integer> values = new TreeMap<>();
+        for (int at = start + StoredCell.HEAD; at < StoredCell.end(data, start); at = StoredCell.end(data, at)) {
+            if (StoredCell.type(data, at) != CellType.FORMULA) {
+                values.put(StoredCell.column(data, at), at);
+            }
+        }
+        return values;
+    }
+
+    /** The raw text for quarantine: a JSON object, with the letters of the columns that have no name. */
+    String json(Map<Integer, String> names) {
+        JsonWriter json = new JsonWriter(new BoundedBytes(RecordLimits.RECORD));
+        json.begin('{');
+        values().forEach((column, at) -> {
+            String name = names.getOrDefault(column, "");
+            String text = StoredCell.text(data, at);
+            CellType type = StoredCell.type(data, at);
+            json.name(name.isEmpty() ? Sheet.letters(column) : name);
+            if (type.isNumber() || type == CellType.BOOLEAN) {
+                json.literal(type == CellType.CODE ? NumberStyle.numberOf(text) : text);
+            } else {
+                json.text(text);
+            }
+        });
+        json.end('}');
+        return new String(json.bytes().array(), 0, json.bytes().length(), StandardCharsets.UTF_8);
+    }
+}

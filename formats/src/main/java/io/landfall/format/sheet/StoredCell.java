@@ -1,0 +1,70 @@
+package io.landfall.format.sheet;
+
+import io.landfall.format.record.CellType;
+import io.landfall.format.text.EightBytes;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * The bytes of a block. A row is its number and its length, four bytes each, and then its cells. A cell is its column (two
+ * bytes), type, flags, the length of its text (four bytes), and that text in UTF-8.
+ */
+final class StoredCell {
+
+    /** Bytes before the cells of a row, and before the text of a cell. */
+    static final int HEAD = 8;
+
+    /** Flag of a formula. */
+    static final int CALCULATED = 1;
+
+    /** Flag of a formula that adds up cells above its own. */
+    static final int SUM = 2;
+
+    /** Flag of the cell that stands for the rest of a row that is too long. */
+    static final int CUT = 4;
+
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final CellType[] TYPES = CellType.values();
+
+    private StoredCell() {}
+
+    static void putRow(byte[] data, int at, int line, int length) {
+        WORDS.set(data, at, ((long) length << 32) | line);
+    }
+
+    @SuppressWarnings("EnumOrdinal") // blocks never outlive the process
+    static void put(byte[] data, int at, int column, CellType type, int flags, int length) {
+        putRow(data, at, column | (type.ordinal() << 16) | (flags << 24), length);
+    }
+
+    static int line(byte[] data, int at) {
+        return (int) EightBytes.at(data, at);
+    }
+
+    static int length(byte[] data, int at) {
+        return (int) (EightBytes.at(data, at) >>> 32);
+    }
+
+    /** Where a row or a cell ends. */
+    static int end(byte[] data, int at) {
+        return at + HEAD + length(data, at);
+    }
+
+    static int column(byte[] data, int at) {
+        return (int) EightBytes.at(data, at) & 0xFFFF;
+    }
+
+    static CellType type(byte[] data, int at) {
+        return TYPES[data[at + 2]];
+    }
+
+    static int flags(byte[] data, int at) {
+        return data[at + 3];
+    }
+
+    static String text(byte[] data, int at) {
+        return new String(data, at + HEAD, length(data, at), StandardCharsets.UTF_8);
+    }
+}

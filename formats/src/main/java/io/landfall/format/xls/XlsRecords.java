@@ -1,0 +1,229 @@
+package io.landfall.format.xls;
+
+import io.landfall.contract.message.Message;
+import io.landfall.format.record.CellType;
+import io.landfall.format.sheet.BookBuilder;
+import io.landfall.format.sheet.NumberStyle;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.poi.hssf.record.BOFRecord;
+import org.apache.poi.hssf.record.BlankRecord;
+import org.apache.poi.hssf.record.BoolErrRecord;
+import org.apache.poi.hssf.record.BoundSheetRecord;
+import org.apache.poi.hssf.record.CellValueRecordInterface;
+import org.apache.poi.hssf.record.DateWindow1904Record;
+import org.apache.poi.hssf.record.EOFRecord;
+import org.apache.poi.hssf.record.ExtendedFormatRecord;
+import org.apache.poi.hssf.record.FormatRecord;
+import org.apache.poi.hssf.record.FormulaRecord;
+import org.apache.poi.hssf.record.LabelRecord;
+import org.apache.poi.hssf.record.LabelSSTRecord;
+import org.apache.poi.hssf.record.MergeCellsRecord;
+import org.apache.poi.hssf.record.NumberRecord;
+import org.apache.poi.hssf.record.RecalcIdRecord;
+import org.apache.poi.hssf.record.RecordBase;
+import org.apache.poi.hssf.record.RecordFactoryInputStream;
+import org.apache.poi.hssf.record.RowRecord;
+import org.apache.poi.hssf.record.SSTRecord;
+import org.apache.poi.hssf.record.StringRecord;
+import org.apache.poi.ss.formula.eval.ErrorEval;
+import org.apache.poi.ss.formula.ptg.AbstractFunctionPtg;
+import org.apache.poi.ss.formula.ptg.AreaPtg;
+import org.apache.poi.ss.formula.ptg.AttrPtg;
+import org.apache.poi.ss.formula.ptg.Ptg;
+import org.apache.poi.ss.formula.ptg.StringPtg;
+import org.apache.poi.ss.util.CellRangeAddress;
+
+/** Passes the records of a workbook to a builder. */
+final class XlsRecords {
+
+    private static final int BIFF8 = 0x600;
+
+    /** Some writers go column by column, so cells wait to be sorted. */
+    private static final int MAX_WAITING = 300_000;
+
+    private static final int MAX_STYLES = 1 << 16;
+
+    private final BookBuilder book;
+    private final Queue<BoundSheetRecord> sheets =
+            new PriorityQueue<>(Comparator.comparingInt(BoundSheetRecord::getPositionOfBof));
+    private final Map<Integer, NumberStyle> formats = new HashMap<>();
+    private final List<Integer> formatOfStyle = new ArrayList<>();
+    private final NavigableMap<Long, Cell> waiting = new TreeMap<>();
+    private final List<CellRangeAddress> merges = new ArrayList<>();
+    private final BitSet hidden = new BitSet();
+    private SSTRecord strings = new SSTRecord();
+    private long lastPlace = -1;
+    private int depth;
+    private boolean inSheet;
+
+    /** Spreadsheet programs record their calculation engine. Libraries that calculate nothing store zeros or empty texts. */
+    private boolean isCalculated;
+
+    /** A cell, with the text that its formula has stored. */
+    private record Cell(CellValueRecordInterface value, String result) {}
+
+    XlsRecords(BookBuilder book) {
+        this.book = book;
+    }
+
+    void read(InputStream workbook) throws IOException {
+        RecordFactoryInputStream records = new RecordFactoryInputStream(workbook, false);
+        for (RecordBase next = records.nextRecord(); next != null; next = records.nextRecord()) {
+            if (next instanceof BOFRecord start) {
+                begin(start);
+            } else if (next instanceof EOFRecord) {
+                end();
+            } else if (depth == 1 && inSheet) {
+                ofSheet(next);
+            } else if (depth == 1) {
+                ofWorkbook(next);
+            }
+        }
+        if (depth != 0 || !sheets.isEmpty()) {
+            throw new EOFException();
+        }
+    }
+
+    /** A chart inside a sheet begins and ends in the same way. */
+    private void begin(BOFRecord start) throws IOException {
+        boolean isWorkbook = start.getType() == BOFRecord.TYPE_WORKBOOK;
+        if (isWorkbook && start.getVersion() != BIFF8) {
+            throw new UnreadableFileException("unsupported", Message.of("sheet.excel-95"));
+        }
+        if (depth++ == 0 && !isWorkbook) {
+            BoundSheetRecord sheet = sheets.remove();
+            inSheet = start.getType() == BOFRecord.TYPE_WORKSHEET;
+            if (inSheet) {
+                book.recalculates(!isCalculated);
+                book.sheet(sheet.getSheetname(), sheet.isHidden() || sheet.isVeryHidden());
+            }
+        }
+    }
+
+    private void end() throws IOException {
+        if (--depth > 0) {
+            return;
+        }
+        passCells(0);
+        for (CellRangeAddress range : merges) {
+            book.merge(range.getFirstRow() + 1, range.getLastRow() + 1, range.getFirstColumn(), range.getLastColumn());
+        }
+        merges.clear();
+        hidden.clear();
+        inSheet = false;
+    }
+
+    private void ofWorkbook(RecordBase next) {
+        if (next instanceof BoundSheetRecord sheet && sheets.size() <= BookBuilder.MAX_SHEETS) {
+            sheets.add(sheet);
+        } else if (next instanceof RecalcIdRecord) {
+            isCalculated = true;
+        } else if (next instanceof SSTRecord shared) {
+            strings = shared;
+        } else if (next instanceof FormatRecord format) {
+            formats.put(format.getIndexCode(), NumberStyle.ofCode(format.getFormatString()));
+        } else if (next instanceof ExtendedFormatRecord style && formatOfStyle.size() < MAX_STYLES) {
+            formatOfStyle.add((int) style.getFormatIndex());
+        } else if (next instanceof DateWindow1904Record calendar) {
+            book.from1904(calendar.getWindowing() == 1);
+        }
+    }
+
+    private void ofSheet(RecordBase next) throws IOException {
+        if (next instanceof CellValueRecordInterface cell && !(next instanceof BlankRecord)) {
+            passCells(MAX_WAITING);
+            lastPlace = ((long) cell.getRow() << Short.SIZE) + cell.getColumn();
+            waiting.put(lastPlace, new Cell(cell, ""));
+        } else if (next instanceof StringRecord result) {
+            waiting.computeIfPresent(lastPlace, (place, cell) -> new Cell(cell.value(), result.getString()));
+        } else if (next instanceof RowRecord row) {
+            hidden.set(row.getRowNumber(), row.getZeroHeight());
+        } else if (next instanceof MergeCellsRecord ranges) {
+            IntStream.range(0, ranges.getNumAreas()).mapToObj(ranges::getAreaAt).forEach(merges::add);
+            if (merges.size() > BookBuilder.MAX_MERGES) {
+                throw BookBuilder.tooLarge(Message.of("sheet.limit.merges").with("max", BookBuilder.MAX_MERGES));
+            }
+        }
+    }
+
+    private void passCells(int left) throws IOException {
+        while (waiting.size() > left) {
+            Cell cell = waiting.pollFirstEntry().getValue();
+            CellValueRecordInterface value = cell.value();
+            if (value.getRow() + 1 != book.line()) {
+                book.row(value.getRow() + 1, hidden.get(value.getRow()));
+            }
+            book.cell(value.getColumn());
+            if (value instanceof NumberRecord number) {
+                number(number.getValue(), value);
+            } else if (value instanceof LabelSSTRecord label) {
+                book.value(CellType.TEXT, strings.getString(label.getSSTIndex()).getString());
+            } else if (value instanceof LabelRecord label) {
+                book.value(CellType.TEXT, label.getValue());
+            } else if (value instanceof BoolErrRecord error && error.isError()) {
+                book.value(CellType.ERROR, ErrorEval.getText(error.getErrorValue()));
+            } else if (value instanceof BoolErrRecord bool) {
+                book.value(CellType.BOOLEAN, String.valueOf(bool.getBooleanValue()));
+            } else if (value instanceof FormulaRecord formula) {
+                formula(formula, cell.result());
+            }
+        }
+    }
+
+    private void number(double number, CellValueRecordInterface cell) {
+        int style = Short.toUnsignedInt(cell.getXFIndex());
+        int format = style < formatOfStyle.size() ? formatOfStyle.get(style) : 0;
+        book.number(
+                number == 0 ? "0" : Double.toString(number), formats.getOrDefault(format, NumberStyle.builtIn(format)));
+    }
+
+    private void formula(FormulaRecord formula, String result) throws IOException {
+        book.formula(isSum(formula));
+        switch (formula.getCachedResultTypeEnum()) {
+            case NUMERIC -> number(formula.getValue(), formula);
+            case STRING -> {
+                if (result.isEmpty() && !isCalculated && !hasEmptyText(formula)) {
+                    book.noValue();
+                } else {
+                    book.value(CellType.TEXT, result);
+                }
+            }
+            case BOOLEAN -> book.value(CellType.BOOLEAN, String.valueOf(formula.getCachedBooleanValue()));
+            case ERROR -> book.value(CellType.ERROR, ErrorEval.getText(formula.getCachedErrorValue()));
+            case _NONE, BLANK, FORMULA -> book.noValue();
+        }
+    }
+
+    private static boolean hasEmptyText(FormulaRecord formula) {
+        return formula.isSharedFormula()
+                || Stream.of(formula.getParsedExpression())
+                        .anyMatch(token -> token instanceof StringPtg text
+                                && text.getValue().isEmpty());
+    }
+
+    private static boolean isSum(FormulaRecord formula) {
+        Ptg[] tokens = formula.getParsedExpression();
+        return tokens.length == 2
+                && tokens[0] instanceof AreaPtg range
+                && range.getFirstColumn() == formula.getColumn()
+                && range.getLastRow() < formula.getRow()
+                && ((tokens[1] instanceof AttrPtg special && special.isSum())
+                        || (tokens[1] instanceof AbstractFunctionPtg function
+                                && function.getName().equals("SUM")));
+    }
+}

@@ -1,0 +1,5 @@
+/** Workbooks of Excel 97 to 2003. */
+@NullMarked
+package io.landfall.format.xls;
+
+import org.jspecify.annotations.NullMarked;
