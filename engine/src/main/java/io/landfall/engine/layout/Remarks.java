@@ -14,6 +14,9 @@ final class Remarks {
 
     /** Whether a row is a line of dashes or the like. */
     static boolean isSeparator(Row row) {
+        if (!row.type(0).isWritten()) {
+            return false;
+        }
         boolean isLong = false;
         for (String cell : row.cells()) {
             for (int i = 0; i < cell.length(); i++) {
@@ -32,6 +35,9 @@ final class Remarks {
             return false;
         }
         int filled = row.filled();
+        if (filled >= shape.used() && shape.hasValue(row)) {
+            return false;
+        }
         if (row.isBanner() && shape.used() > 2) {
             return true;
         }

@@ -100,11 +100,17 @@ final class NumberCell {
             excess++;
         }
         long unit = POWERS[excess];
-        // The binary number differs from its text by up to 0.11 of the last digit shown, which matters near a half.
-        if (excess > scale || 4 * Math.abs(2 * (mantissa % unit) - unit) <= unit) {
+        long half = mantissa - mantissa % unit + unit / 2;
+        double beyondHalf = excess == 0 ? -1 : (double) (mantissa - half);
+        // Near a half it matters that the binary number differs from its text.
+        boolean isNear = excess > 0 && Math.abs(beyondHalf) <= mantissa * 0x1.01p-53;
+        if (excess > scale || (isNear && mantissa + unit >= 1L << 53)) {
             return false;
         }
-        mantissa = (mantissa + unit / 2) / unit;
+        if (isNear) {
+            beyondHalf = Math.fma(mantissa / (double) POWERS[scale], (double) POWERS[scale], (double) -half);
+        }
+        mantissa = mantissa / unit + (beyondHalf >= 0 ? 1 : 0);
         scale -= excess;
         while (scale > 0 && mantissa % 10 == 0) {
             mantissa /= 10;

@@ -11,10 +11,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -28,6 +30,9 @@ public final class RecentBooks {
     private static final int MAX_BOOKS = 4;
     private static final int SECONDS_KEPT = 60;
     private static final Map<String, Book> BOOKS = new LinkedHashMap<>();
+
+    /** A draft opens one file several times. */
+    private static final Map<Original, String> HASHES = Collections.synchronizedMap(new WeakHashMap<>());
 
     /** What a container remembers of its last workbook. */
     private record Decoded(FileFormat format, int entry, String key, Book book) implements Closeable {
@@ -48,7 +53,7 @@ public final class RecentBooks {
         }
         Original data = container.seekable(entry);
         try {
-            String key = data.length() < MIN_BYTES ? "" : format.id() + sha256(data) + container.limits();
+            String key = data.length() < MIN_BYTES ? "" : format.id() + hashOf(data) + container.limits();
             Optional<Book> recent = find(key);
             Book book = recent.isPresent() ? recent.get() : decode(format, data, container.limits());
             container.attach(new Decoded(format.id(), entry, key, book));
@@ -78,6 +83,13 @@ public final class RecentBooks {
             store.close();
             throw BookFormat.classified(e);
         }
+    }
+
+    private static String hashOf(Original data) throws IOException {
+        String known = HASHES.get(data);
+        String hash = known != null ? known : sha256(data);
+        HASHES.put(data, hash);
+        return hash;
     }
 
     private static String sha256(Original data) throws IOException {
