@@ -44,6 +44,8 @@ public record Spelling(
         PERCENT_POINTS,
         /** {@code 12 %} is 0.12. */
         PERCENT_FRACTION,
+        /** A decimal that a program printed from a binary number, such as 8764.629999999999, has 15 digits. */
+        BINARY_NOISE,
         /** Dates are numbers of days, as spreadsheets count them. */
         SERIAL_DATES,
         /** The format begins with ISO 8601, in which the date cells of a sheet are passed on. */

@@ -148,13 +148,20 @@ final class Spellings {
             return Optional.empty();
         }
 
+        List<Trait> traits = new ArrayList<>();
+        if (hasPercentCells || !numbers.percent().isEmpty()) {
+            traits.add(percent(evidence));
+        }
+        if (contract.reading().mode() == Mode.ASK && column.type() instanceof ColumnType.Decimal) {
+            traits.add(Trait.BINARY_NOISE);
+        }
         return Optional.of(new Spelling(
                 sign,
                 Optional.empty(),
                 "",
                 currency(column, numbers.currencies()),
                 List.copyOf(evidence.missing),
-                numbers.percent().isEmpty() && !hasPercentCells ? List.of() : List.of(percent(evidence))));
+                traits));
     }
 
     /** Amounts in different currencies must not be added up. */

@@ -6,6 +6,7 @@ import io.landfall.contract.reading.Spelling.Trait;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Row;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -15,6 +16,8 @@ import java.util.regex.Pattern;
 
 /** Reads the values of one column that are not written as declared. An empty result means that the text is no such value. */
 public record SpelledValue(ColumnType type, Spelling spelling) {
+    private static final int CERTAIN_DIGITS = 15;
+
     /** Day 0 of spreadsheets, in days since 1970-01-01. */
     private static final long SERIAL_EPOCH = -25_569;
 
@@ -59,8 +62,17 @@ public record SpelledValue(ColumnType type, Spelling spelling) {
                     ? spelling.traits().contains(Trait.PERCENT_POINTS)
                     : number.symbol().isEmpty()
                             || Vocabulary.currency(number.symbol()).equals(spelling.currency());
-            return fits ? number.value(spelling.decimal()) : Optional.empty();
+            return fits ? number.value(spelling.decimal()).map(this::withoutNoise) : Optional.empty();
         });
+    }
+
+    /** Only a run of nines or zeros far behind the type's last place is noise. */
+    private BigDecimal withoutNoise(BigDecimal value) {
+        return spelling.traits().contains(Trait.BINARY_NOISE)
+                        && type instanceof ColumnType.Decimal decimal
+                        && value.precision() - value.scale() + decimal.scale() <= CERTAIN_DIGITS - 4
+                ? value.round(new MathContext(CERTAIN_DIGITS)).stripTrailingZeros()
+                : value;
     }
 
     /** A boolean, date, time or timestamp, as it is stored. */

@@ -3,6 +3,7 @@ package io.landfall.engine.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class AnySpellingTest {
     private static final int TABLES = Integer.getInteger("landfall.tables", 60);
@@ -48,6 +51,36 @@ class AnySpellingTest {
             }
         }
         assertThat(questions).isLessThan(TABLES * FILES / 50);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"XLSX", "XLS", "ODS"})
+    void everyWorkbookOfAFamilyGivesTheSameRowsOrAQuestionWithARightAnswer(FileFormat format) throws IOException {
+        int questions = 0;
+        for (int seed = 0; seed < TABLES / 2; seed++) {
+            RandomTable table = new RandomTable(new Random(seed));
+            byte[] clean = table.cleanBook().as(format);
+            DatasetContract ofBook = Reading.draft(Reading.file("clean", clean)).contract();
+            DatasetContract ofText = Reading.draft(Reading.file("clean.csv", Reading.utf8(table.clean())))
+                    .contract();
+
+            assertThat(Reading.of(ofBook, clean, Map.of()))
+                    .as(table.clean())
+                    .returns(table.expected(), Reading::rows)
+                    .returns(List.of(), Reading::notes);
+            assertThat(Reading.of(ofBook, table.clean()).rows()).isEqualTo(table.expected());
+            for (DatasetContract contract : List.of(ofBook, ofText, ofBook)) {
+                WrittenBook book = table.messyBook();
+                List<Reading> readings = readings(contract, book.as(format), Map.of());
+                questions += readings.size() > 1 ? 1 : 0;
+                assertThat(readings)
+                        .as("seed %d:%n%s", seed, book)
+                        .anySatisfy(reading -> assertThat(reading)
+                                .returns(table.expected(), Reading::rows)
+                                .returns(0L, Reading::rejected));
+            }
+        }
+        assertThat(questions).isLessThan(TABLES / 10);
     }
 
     /** One reading for each way to answer. */

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -167,6 +168,66 @@ final class RandomTable {
             lines.addAll(List.of("", "Source: the books", "* without tax"));
         }
         return lines;
+    }
+
+    /** The table at the top of one sheet. */
+    WrittenBook cleanBook() {
+        WrittenBook book = new WrittenBook()
+                .sheet("Data")
+                .row(fields.stream().map(field -> field.header).toArray());
+        rows.forEach(row -> book.row(fields.stream().map(row::get).toArray()));
+        return book;
+    }
+
+    /** A workbook with the same data on one sheet or several, in which some values are texts. */
+    WrittenBook messyBook() {
+        WrittenBook book = new WrittenBook();
+        if (sometimes()) {
+            book.sheet("Титул").row("Отчёт").row("Station", 27_612);
+        }
+        int size = sometimes() ? 3 + random.nextInt(9) : rows.size();
+        for (int from = 0; from < rows.size(); from += size) {
+            messySheet(book.sheet("Week " + from), rows.subList(from, Math.min(rows.size(), from + size)));
+        }
+        return book;
+    }
+
+    private void messySheet(WrittenBook book, List<Map<Field, Object>> part) {
+        List<Field> order = new ArrayList<>(fields);
+        Collections.shuffle(order, random);
+        int left = random.nextInt(4);
+        Consumer<Function<Field, Object>> line = cell -> book.row(Stream.concat(
+                        Collections.nCopies(left, "").stream(), order.stream().map(cell))
+                .toArray());
+        BiFunction<Field, Object, String> spelling = spelling();
+        boolean hasTexts = sometimes();
+        boolean hasGroups = order.size() > 2 && sometimes();
+        if (random.nextBoolean()) {
+            book.row("Отчёт за 2025 год").row("Made:", LocalDate.of(2025, 1, 9)).row();
+        }
+        line.accept(field -> any(List.of(field.header, field.header.replace(' ', '\n'))));
+        if (order.size() > 2 && sometimes()) {
+            line.accept(field -> order.indexOf(field) + 1);
+        }
+        for (int from = 0; from < part.size(); from += 5) {
+            List<Map<Field, Object>> group = part.subList(from, Math.min(part.size(), from + 5));
+            if (hasGroups) {
+                line.accept(field -> field == order.get(0) ? "Склад " + book.lines() : "");
+                book.merge(
+                        "%c%d:%c%d".formatted('A' + left, book.lines(), 'A' + left + order.size() - 1, book.lines()));
+            }
+            group.forEach(row -> line.accept(
+                    field -> hasTexts && sometimes() ? spelling.apply(field, row.get(field)) : row.get(field)));
+            if (hasGroups) {
+                line.accept(field -> total("Итого по складу", group).getOrDefault(field, ""));
+            }
+        }
+        if (random.nextBoolean()) {
+            line.accept(field -> total("Total", part).getOrDefault(field, ""));
+        }
+        if (sometimes()) {
+            book.row().row("Директор", "", "__________").row("М.П.");
+        }
     }
 
     private static Map<Field, Object> total(String label, List<Map<Field, Object>> group) {

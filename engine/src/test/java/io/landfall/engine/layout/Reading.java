@@ -67,6 +67,10 @@ public record Reading(List<String> rows, long rejected, List<String> notes, Cont
         return of(contract, utf8(text), Map.of());
     }
 
+    static Reading of(DatasetContract contract, WrittenBook book) throws IOException {
+        return of(contract, book.xlsx(), Map.of());
+    }
+
     /** Reads in many ranges. */
     public static Reading of(DatasetContract contract, byte[] content, Map<String, String> answers) throws IOException {
         long rangeBytes = content.length / 3L + 1;
@@ -108,8 +112,12 @@ public record Reading(List<String> rows, long rejected, List<String> notes, Cont
 
     /** The question that a text must raise. */
     public static Question question(DatasetContract contract, String text) throws IOException {
+        return question(contract, utf8(text));
+    }
+
+    static Question question(DatasetContract contract, byte[] content) throws IOException {
         try {
-            throw new AssertionError("no question: " + of(contract, text));
+            throw new AssertionError("no question: " + of(contract, content, Map.of()));
         } catch (UnreadableFileException e) {
             return e.question().orElseThrow(() -> e);
         }
@@ -117,10 +125,14 @@ public record Reading(List<String> rows, long rejected, List<String> notes, Cont
 
     /** Reads a text after its question got the answer with this index. */
     public static Reading answered(DatasetContract contract, String text, int choice) throws IOException {
-        Question question = question(contract, text);
+        return answered(contract, utf8(text), choice);
+    }
+
+    static Reading answered(DatasetContract contract, byte[] content, int choice) throws IOException {
+        Question question = question(contract, content);
         return of(
                 contract,
-                utf8(text),
+                content,
                 Map.of(question.id(), question.choices().get(choice).value()));
     }
 

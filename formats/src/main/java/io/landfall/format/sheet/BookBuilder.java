@@ -215,7 +215,9 @@ public final class BookBuilder {
 
     /** The same from UTF-8. */
     public void number(byte[] utf8, int offset, int length, NumberStyle style) {
-        sheet.isUncalculated &= flags == 0 || (length == 1 && utf8[offset] == '0');
+        sheet.isUncalculated = sheet.isUncalculated
+                && (flags == 0
+                        || new String(utf8, offset, Math.min(length, 4), StandardCharsets.UTF_8).matches("0|0\\.0"));
         CellType type = number.read(utf8, offset, length, style, from1904);
         put(type, number.text, number.start, number.length);
     }

@@ -108,7 +108,7 @@ public final class Sheet {
         return taker -> {
             SheetCursor rows = new SheetCursor(this, fieldOfColumn, first, mergesDown);
             while (rows.next()) {
-                if (!taker.take(new Row(rows.line(), rows.cells()))) {
+                if (!taker.take(new Row(rows.line(), rows.cells().withoutCopies()))) {
                     return;
                 }
             }

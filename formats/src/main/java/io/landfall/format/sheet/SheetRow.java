@@ -7,6 +7,7 @@ import io.landfall.format.record.RecordLimits;
 import io.landfall.format.record.Row;
 import io.landfall.format.record.TypedCells;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -45,6 +46,22 @@ final class SheetRow extends TypedCells {
         }
         this.flagsOfAny = any;
         this.flagsOfAll = all;
+    }
+
+    /** Some writers repeat the text of a heading in each cell that it covers. */
+    SheetRow withoutCopies() {
+        if (!isMergedAcross()) {
+            return this;
+        }
+        int[] filled =
+                IntStream.range(0, size()).filter(field -> places[field] != 0).toArray();
+        if (filled.length > 2
+                && IntStream.of(filled)
+                        .allMatch(field ->
+                                type(field) == CellType.TEXT && get(field).equals(get(filled[0])))) {
+            Arrays.fill(places, filled[0] + 1, size(), 0);
+        }
+        return this;
     }
 
     @Override
