@@ -20,7 +20,9 @@ public enum BenchCase {
     /** Text in quotes. */
     PEOPLE("people", 1, 200_000_000L, "people: 200 MB, text in quotes"),
     /** Exact decimals. */
-    TRADES("trades", 1, 200_000_000L, "trades: 200 MB, exact decimals");
+    TRADES("trades", 1, 200_000_000L, "trades: 200 MB, exact decimals"),
+    /** One XLSX with cells of all types. Its size is set in rows, not in bytes. */
+    WORKBOOK("orders", 1, 0, "workbook: 1 XLSX of 500,000 rows and 10 columns");
 
     private final String dataset;
     private final int files;
@@ -60,13 +62,13 @@ public enum BenchCase {
         return files == 1 ? 1 : (int) Math.max(2, Math.round(files * scale));
     }
 
-    /** Approximate size of each file at a scale. */
+    /** Approximate size of each text file at a scale. */
     public long fileBytes(double scale) {
         return files == 1 ? Math.max(10_000, Math.round(fileBytes * scale)) : fileBytes;
     }
 
     /** The contract's document. */
     public String contract() {
-        return SampleTables.contract(dataset);
+        return this == WORKBOOK ? OrdersWorkbook.CONTRACT : SampleTables.contract(dataset);
     }
 }

@@ -75,6 +75,11 @@ public record CaseData(Path folder, Contents contents) {
                 Json.mapper().writerWithDefaultPrettyPrinter().writeValueAsString(contents));
     }
 
+    /** Whether the data are a workbook, not text. */
+    public boolean isWorkbook() {
+        return contents.name().equals(BenchCase.WORKBOOK.word());
+    }
+
     /** Folder with the files and nothing else. */
     public Path data() {
         return folder.resolve("data");

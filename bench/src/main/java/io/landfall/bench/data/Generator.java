@@ -25,6 +25,9 @@ public final class Generator {
     /** The data of a case, generated now unless they exist. */
     public CaseData data(BenchCase benchCase, double scale, long seed) throws IOException {
         String folder = "%s-x%s-seed%d-v%d".formatted(benchCase.word(), scale, seed, VERSION);
+        if (benchCase == BenchCase.WORKBOOK) {
+            return workbook(benchCase, root.resolve(folder), scale, seed);
+        }
         return data(benchCase, folder, benchCase.files(scale), benchCase.fileBytes(scale), seed);
     }
 
@@ -34,14 +37,39 @@ public final class Generator {
         return data(benchCase, folder, files, fileBytes, seed);
     }
 
+    private static void prepare(BenchCase benchCase, Path folder) throws IOException {
+        FolderTree.remove(folder);
+        Files.createDirectories(folder.resolve("data"));
+        Files.writeString(folder.resolve(benchCase.dataset() + ".odcs.yaml"), benchCase.contract());
+    }
+
+    private static CaseData workbook(BenchCase benchCase, Path folder, double scale, long seed) throws IOException {
+        if (CaseData.isWhole(folder)) {
+            return CaseData.read(folder);
+        }
+        prepare(benchCase, folder);
+        SampleTable.Content content = OrdersWorkbook.write(folder.resolve("data/orders.xlsx"), scale, seed);
+        CaseData made = new CaseData(
+                folder,
+                new CaseData.Contents(
+                        VERSION,
+                        benchCase.word(),
+                        benchCase.dataset(),
+                        seed,
+                        1,
+                        content.bytes(),
+                        content.rows(),
+                        content.rejects()));
+        made.writeContents();
+        return made;
+    }
+
     private CaseData data(BenchCase benchCase, String name, int files, long fileBytes, long seed) throws IOException {
         Path folder = root.resolve(name);
         if (CaseData.isWhole(folder)) {
             return CaseData.read(folder);
         }
-        FolderTree.remove(folder);
-        Files.createDirectories(folder.resolve("data"));
-        Files.writeString(folder.resolve(benchCase.dataset() + ".odcs.yaml"), benchCase.contract());
+        prepare(benchCase, folder);
         SampleTable table = SampleTables.of(benchCase.dataset());
         Map<String, Long> rejects = new TreeMap<>();
         long rows = 0;

@@ -81,7 +81,9 @@ class GeneratorTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "MESSY", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            names = {"MESSY", "WORKBOOK"},
+            mode = EnumSource.Mode.EXCLUDE)
     void knowsHowManyRowsAndBytesItMade(BenchCase benchCase) throws IOException {
         CaseData data = new Generator(folder).data(benchCase, 0.001, SEED);
 
@@ -164,7 +166,9 @@ class GeneratorTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "MESSY", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            names = {"MESSY", "WORKBOOK"},
+            mode = EnumSource.Mode.EXCLUDE)
     void hasTheColumnsOfItsContractInTheirOrder(BenchCase benchCase) throws IOException {
         CaseData data = new Generator(folder).data(benchCase, 0.0001, SEED);
 
