@@ -1,5 +1,6 @@
 package io.landfall.bench;
 
+import io.landfall.bench.calamine.Calamine;
 import io.landfall.bench.contestant.ContestantKind;
 import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.bench.contestant.ContestantProcess;
@@ -59,6 +60,10 @@ public final class Bench implements Closeable {
         FolderTree.remove(folder.resolve("runs"));
         writeContracts();
         for (BenchCase benchCase : order.cases()) {
+            List<ContestantKind> contestants = installed(order.contestantsOf(benchCase));
+            if (contestants.isEmpty()) {
+                continue;
+            }
             long begin = System.nanoTime();
             CaseData data = new Generator(folder.resolve("data")).data(benchCase, order.scale(), order.seed());
             terminal.say(terminal.strong("%s: %,d files, %,d bytes, %,d rows, %,d of them bad; data ready after %.1f s"
@@ -69,11 +74,21 @@ public final class Bench implements Closeable {
                             data.contents().rows(),
                             data.contents().bad(),
                             seconds(begin))));
-            runCase(data, benchCase == BenchCase.MESSY ? List.of(ContestantKind.LANDFALL) : order.contestants());
+            runCase(data, contestants);
             BenchmarkTable.text(ContestantSummary.of(results), benchCase.word()).forEach(terminal::say);
             terminal.say("");
         }
         return List.copyOf(results);
+    }
+
+    private List<ContestantKind> installed(List<ContestantKind> contestants) throws InterruptedException {
+        if (!contestants.contains(ContestantKind.CALAMINE) || Calamine.isInstalled()) {
+            return contestants;
+        }
+        Calamine.NOT_INSTALLED.lines().forEach(terminal::say);
+        return contestants.stream()
+                .filter(kind -> kind != ContestantKind.CALAMINE)
+                .toList();
     }
 
     private void writeContracts() throws IOException {
@@ -112,6 +127,10 @@ public final class Bench implements Closeable {
     }
 
     private void profile(CaseData data, ContestantKind kind) throws IOException {
+        if (kind == ContestantKind.CALAMINE) {
+            terminal.say("  calamine: no flame graph; the profiler needs a JVM");
+            return;
+        }
         ContestantProcess worker = worker(kind);
         Path output = freshOutput(kind);
         Path flames = home.resolve("target/bench/flame-%s-%s.html"

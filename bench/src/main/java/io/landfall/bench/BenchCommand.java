@@ -27,8 +27,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "./landfall bench",
         description = {
-            "Compares Landfall with DuckDB, Spark and plain Java: the same files, the same rules from the same contract,"
-                    + " the same rows stored, which is checked after every run.",
+            "Compares Landfall with DuckDB, Spark, calamine and plain Java: the same files, the same rules from the same"
+                    + " contract, the same rows stored, which is checked after every run.",
             "All run warm and in turns; the first run does not count. Landfall runs as a system of its own, with"
                     + " real Kafka and HDFS, and checkpoints every 10 s. Ctrl-C ends all processes.",
             "./landfall bench waits measures the start, files, pages, commands and redeploys instead.",
@@ -48,15 +48,17 @@ final class BenchCommand implements Callable<Integer> {
             defaultValue = "big,mid,small,wide",
             description = "big (1 x 1 GB), mid (200 x 5 MB), small (20,000 x 5 KB), wide (1 GB with 300 channels),"
                     + " people and trades (200 MB each), messy (big with a title, semicolons and a total row;"
-                    + " only landfall runs it), or several with commas (default: ${DEFAULT-VALUE}).")
+                    + " only landfall runs it), workbook (an XLSX of 500,000 rows; only landfall and calamine run it),"
+                    + " or several with commas (default: ${DEFAULT-VALUE}).")
     private List<String> cases = List.of();
 
     @Option(
             names = "--contestants",
             split = ",",
             paramLabel = "name",
-            defaultValue = "plain,duckdb,spark-stages,spark-streaming,landfall",
-            description = "Programs to compare (default: ${DEFAULT-VALUE}).")
+            defaultValue = "plain,duckdb,spark-stages,spark-streaming,calamine,landfall",
+            description = "Programs to compare (default: ${DEFAULT-VALUE}). calamine runs only workbook, and needs"
+                    + " python3 with fastexcel, polars and pyarrow.")
     private List<String> contestants = List.of();
 
     @Option(
@@ -116,9 +118,12 @@ final class BenchCommand implements Callable<Integer> {
     private List<BenchCase> cases() {
         Set<BenchCase> chosen = new LinkedHashSet<>();
         for (String name : cases) {
-            chosen.add(BenchCase.named(name)
-                    .orElseThrow(() -> Refusal.wrongInput("--case " + Terminal.plain(name)
-                            + ": there is no such case; there are big, mid, small, wide, people, trades, messy")));
+            chosen.add(
+                    BenchCase.named(name)
+                            .orElseThrow(
+                                    () -> Refusal.wrongInput(
+                                            "--case " + Terminal.plain(name)
+                                                    + ": there is no such case; there are big, mid, small, wide, people, trades, messy, workbook")));
         }
         return new ArrayList<>(chosen);
     }

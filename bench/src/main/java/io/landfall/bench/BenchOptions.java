@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The options of a benchmark.
@@ -45,11 +47,32 @@ public record BenchOptions(
             throw Refusal.wrongInput(
                     "--sql: only duckdb and landfall carry out SQL; add --contestants duckdb,landfall");
         }
-        if (cases.contains(BenchCase.MESSY) && !contestants.contains(ContestantKind.LANDFALL)) {
-            throw Refusal.wrongInput("--case messy: only landfall reads it; add it to --contestants");
+        for (BenchCase benchCase : cases) {
+            requireReader(benchCase, contestants);
+        }
+        if (cases.contains(BenchCase.WORKBOOK) && scale > 2) {
+            throw Refusal.wrongInput(
+                    "--scale " + scale + ": must be at most 2 for workbook; a sheet holds about a million rows");
         }
         if (!(scale >= 0.0001 && scale <= 100)) {
             throw Refusal.wrongInput("--scale " + scale + ": must be 0.0001 to 100");
         }
+    }
+
+    /** The chosen contestants that can read a case. */
+    List<ContestantKind> contestantsOf(BenchCase benchCase) {
+        return contestants.stream().filter(kind -> kind.reads(benchCase)).toList();
+    }
+
+    private static void requireReader(BenchCase benchCase, List<ContestantKind> chosen) {
+        if (chosen.stream().anyMatch(kind -> kind.reads(benchCase))) {
+            return;
+        }
+        String readers = Stream.of(ContestantKind.values())
+                .filter(kind -> kind.reads(benchCase))
+                .map(ContestantKind::word)
+                .collect(Collectors.joining(" or "));
+        throw Refusal.wrongInput("--case %s: no chosen contestant reads it; add %s to --contestants"
+                .formatted(benchCase.word(), readers));
     }
 }

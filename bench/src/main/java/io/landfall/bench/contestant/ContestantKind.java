@@ -1,5 +1,6 @@
 package io.landfall.bench.contestant;
 
+import io.landfall.bench.data.BenchCase;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,8 @@ public enum ContestantKind {
     /** Spark Structured Streaming. */
     SPARK_STREAMING(
             "spark-streaming", "Spark Structured Streaming", "io.landfall.bench.spark.SparkStreaming", "3g", true),
+    /** fastexcel and Polars in Python. */
+    CALAMINE("calamine", "calamine with Polars", "io.landfall.bench.calamine.Calamine", "128m", false),
     /** Landfall. */
     LANDFALL("landfall", "Landfall, landed → sealed", "io.landfall.bench.system.LandfallContestant", "512m", false);
 
@@ -52,6 +55,16 @@ public enum ContestantKind {
     /** Whether it runs on Spark's jars. */
     public boolean isSpark() {
         return spark;
+    }
+
+    /** Whether it can read the files of a case. */
+    public boolean reads(BenchCase benchCase) {
+        return switch (this) {
+            case LANDFALL -> true;
+            case CALAMINE -> benchCase == BenchCase.WORKBOOK;
+            case PLAIN, DUCKDB, SPARK_STAGES, SPARK_STREAMING ->
+                benchCase != BenchCase.WORKBOOK && benchCase != BenchCase.MESSY;
+        };
     }
 
     /** The contestant with this name. */

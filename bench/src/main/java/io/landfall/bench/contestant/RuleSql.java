@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * The rules of a contract in SQL, as DuckDB and Spark have it in common. Missing values are NULL.
+ * The rules of a contract in SQL, as DuckDB, Spark and Polars have it in common. Missing values are NULL.
  *
  * @param value the typed value of a column
  * @param matches whether a value matches a pattern
