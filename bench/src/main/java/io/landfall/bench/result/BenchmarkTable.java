@@ -1,6 +1,7 @@
 package io.landfall.bench.result;
 
 import io.landfall.bench.contestant.ContestantKind;
+import io.landfall.bench.data.BenchCase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -47,12 +48,20 @@ public final class BenchmarkTable {
 
     private static List<List<String>> rows(List<ContestantSummary> summaries, String caseName) {
         List<List<String>> rows = new ArrayList<>();
+        // A workbook is decoded while it lands, so the time after landing is only a part of the work.
+        boolean comparable = !caseName.equals(BenchCase.WORKBOOK.word());
         for (ContestantSummary summary : ContestantSummary.ofCase(summaries, caseName)) {
             Optional<ContestantSummary> ours = summary.ours(summaries);
             boolean isOurs = summary.contestant().equals(ContestantSummary.OURS);
-            rows.add(row(summary, isOurs ? Optional.empty() : ours));
+            rows.add(row(summary, isOurs || !comparable ? Optional.empty() : ours));
             if (isOurs && summary.further().containsKey("dropToSealedSeconds")) {
                 rows.add(dropRow(summary, summaries));
+            }
+            Spread draft = summary.further().get("draftSeconds");
+            if (draft != null) {
+                String bar = verdict(RatioLimit.DRAFT, draft.median(), ContestantSummary.ofCase(summaries, caseName))
+                        .orElse("");
+                rows.add(List.of("Landfall, draft", seconds(draft.median()), range(draft), "", "", "", "", bar));
             }
         }
         return rows;
@@ -96,15 +105,24 @@ public final class BenchmarkTable {
     }
 
     private static String dropTarget(ContestantSummary ours, double seconds, List<ContestantSummary> summaries) {
-        RatioLimit limit = RatioLimit.FROM_DROP;
-        return ContestantSummary.ofCase(summaries, ours.caseName()).stream()
-                .filter(other -> other.caseName().equals(limit.caseName())
-                        && other.contestant().equals(limit.contestant()))
-                .map(other -> seconds / other.wall().median())
-                .map(ratio -> "without settling %s × DuckDB, ≤ %s %s"
-                        .formatted(ratio(ratio), ratio(limit.wall()), ratio <= limit.wall() ? "held" : "missed"))
-                .findFirst()
+        return verdict(RatioLimit.FROM_DROP, seconds, ContestantSummary.ofCase(summaries, ours.caseName()))
+                .map(text -> "without settling " + text)
                 .orElse("");
+    }
+
+    /** Compares a time of Landfall with the first contestant that has one of these limits. */
+    private static Optional<String> verdict(List<RatioLimit> limits, double seconds, List<ContestantSummary> others) {
+        for (ContestantSummary other : others) {
+            Optional<RatioLimit> limit = RatioLimit.find(limits, other.caseName(), other.contestant());
+            if (limit.isPresent()) {
+                double ratio = seconds / other.wall().median();
+                double bar = limit.get().wall();
+                String name = other.contestant().equals(ContestantKind.DUCKDB.word()) ? "DuckDB" : other.contestant();
+                return Optional.of(
+                        "%s × %s, ≤ %s %s".formatted(ratio(ratio), name, ratio(bar), ratio <= bar ? "held" : "missed"));
+            }
+        }
+        return Optional.empty();
     }
 
     private static String target(ContestantSummary summary, double wallRatio, double cpuRatio) {

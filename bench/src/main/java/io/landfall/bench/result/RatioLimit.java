@@ -12,8 +12,13 @@ import java.util.Optional;
  * @param cpu largest ratio of the CPU times, if there is such a limit
  */
 public record RatioLimit(String caseName, String contestant, double wall, Optional<Double> cpu) {
-    /** The limit from the drop to the seal, without the settle time. */
-    static final RatioLimit FROM_DROP = new RatioLimit("big", "duckdb", 0.55, Optional.empty());
+    /** The limits from the drop to the seal, without the settle time. */
+    static final List<RatioLimit> FROM_DROP = List.of(
+            new RatioLimit("big", "duckdb", 0.55, Optional.empty()),
+            new RatioLimit("workbook", "calamine", 1, Optional.empty()));
+
+    /** The limits of {@code ./landfall draft}. */
+    static final List<RatioLimit> DRAFT = List.of(new RatioLimit("workbook", "calamine", 2, Optional.empty()));
 
     private static final List<RatioLimit> LIMITS = List.of(
             new RatioLimit("big", "duckdb", 0.8, Optional.of(0.9)),
@@ -31,7 +36,11 @@ public record RatioLimit(String caseName, String contestant, double wall, Option
 
     /** The limit of a case compared with a contestant. */
     public static Optional<RatioLimit> of(String caseName, String contestant) {
-        return LIMITS.stream()
+        return find(LIMITS, caseName, contestant);
+    }
+
+    static Optional<RatioLimit> find(List<RatioLimit> limits, String caseName, String contestant) {
+        return limits.stream()
                 .filter(limit ->
                         limit.caseName().equals(caseName) && limit.contestant().equals(contestant))
                 .findFirst();

@@ -4,6 +4,7 @@ import io.landfall.bench.contestant.Contestant;
 import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.bench.contestant.Outcome;
 import io.landfall.bench.data.CaseData;
+import io.landfall.bench.data.ZipComment;
 import io.landfall.bench.measure.DiskCache;
 import io.landfall.bench.measure.ProcessMeter;
 import io.landfall.contract.event.EventData.FileSealed;
@@ -40,6 +41,7 @@ public final class LandfallContestant implements Contestant {
     private static final Duration PATIENCE = Duration.ofMinutes(30);
     private static final int DOWNLOADS = 4;
 
+    private final Path home;
     private final Path folder;
     private final BenchSystem system;
     private final EventCollector events;
@@ -48,6 +50,7 @@ public final class LandfallContestant implements Contestant {
 
     /** Brings the system up. */
     public LandfallContestant(ContestantOptions options) throws IOException, InterruptedException {
+        this.home = options.home();
         this.folder = options.folder();
         this.system = BenchSystem.up(options);
         this.events = new EventCollector(system.bootstrapServers());
@@ -98,6 +101,10 @@ public final class LandfallContestant implements Contestant {
             further.put("firstSealedSeconds", landedToSealed.firstSeconds());
             further.put("hdfsCpuSeconds", landedToSealed.hdfsCpu());
             further.put("kafkaCpuSeconds", landedToSealed.kafkaCpu());
+            if (data.isWorkbook()) {
+                further.put(
+                        "draftSeconds", DraftTimer.seconds(home, data.files().get(0)));
+            }
             return new Outcome(
                     landedToSealed.seconds(),
                     landedToSealed.job().cpuSeconds(),
@@ -219,11 +226,16 @@ public final class LandfallContestant implements Contestant {
         return move(data, name);
     }
 
-    /** Links the files into a folder beside the inbox, and moves that in at once. Returns when. */
+    /** Links or copies the files into a folder beside the inbox, and moves that in at once. Returns when. */
     private long move(CaseData data, String name) throws IOException {
         Path staged = Files.createDirectories(folder.resolve("staged").resolve(name));
         for (Path file : data.files()) {
-            Files.createLink(staged.resolve(file.getFileName()), file);
+            if (data.isWorkbook()) {
+                // The job caches decoded workbooks by their hash; no pass may use the work of an earlier one.
+                ZipComment.copyWith(name, file, staged.resolve(file.getFileName()));
+            } else {
+                Files.createLink(staged.resolve(file.getFileName()), file);
+            }
         }
         Path inbox =
                 Files.createDirectories(system.inbox().resolve(data.contents().dataset()));

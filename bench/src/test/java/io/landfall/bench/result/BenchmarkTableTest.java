@@ -61,6 +61,21 @@ class BenchmarkTableTest {
     }
 
     @Test
+    void comparesTheDropAndTheDraftOfAWorkbookWithCalamineIfItRan() {
+        Map<String, Double> further = Map.of("dropToSealedSeconds", 5.0, "settleSeconds", 2.0, "draftSeconds", 10.0);
+        runs.add(new RunResult("workbook", "landfall", 1, false, 1, 1, 0, 99, 1, "d", further));
+        List<String> alone = BenchmarkTable.text(ContestantSummary.of(runs), "workbook");
+        runs.add(new RunResult("workbook", "calamine", 1, false, 4, 4, 0, 99, 1, "d", Map.of()));
+
+        List<String> lines = BenchmarkTable.text(ContestantSummary.of(runs), "workbook");
+
+        assertThat(alone).hasSize(4).noneMatch(line -> line.contains("≤"));
+        assertThat(lines.get(2)).endsWith("without settling 0.75 × calamine, ≤ 1.00 held");
+        assertThat(lines.get(3)).startsWith("Landfall, draft").endsWith("2.50 × calamine, ≤ 2.00 missed");
+        assertThat(lines.get(4)).startsWith("calamine").doesNotContain("0.25");
+    }
+
+    @Test
     void hasAsManyCellsInEveryLineOfMarkdown() {
         assertThat(BenchmarkTable.markdown(ContestantSummary.of(runs), "big"))
                 .hasSize(6)
