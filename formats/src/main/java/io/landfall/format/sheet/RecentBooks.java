@@ -7,18 +7,18 @@ import io.landfall.format.source.Original;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a few large workbooks for a short time, so that processing finds the cells that landing has decoded in the same process.
@@ -32,7 +32,10 @@ public final class RecentBooks {
     private static final Map<String, Book> BOOKS = new LinkedHashMap<>();
 
     /** A draft opens one file several times. */
-    private static final Map<Original, String> HASHES = Collections.synchronizedMap(new WeakHashMap<>());
+    private static volatile Hashed lastHashed = new Hashed(new WeakReference<>(null), "");
+
+    /** By identity: an equal original may name a file that has changed since. */
+    private record Hashed(WeakReference<@Nullable Original> original, String sha256) {}
 
     /** What a container remembers of its last workbook. */
     private record Decoded(FileFormat format, int entry, String key, Book book) implements Closeable {
@@ -86,10 +89,12 @@ public final class RecentBooks {
     }
 
     private static String hashOf(Original data) throws IOException {
-        String known = HASHES.get(data);
-        String hash = known != null ? known : sha256(data);
-        HASHES.put(data, hash);
-        return hash;
+        Hashed hashed = lastHashed;
+        if (!hashed.original().refersTo(data)) {
+            hashed = new Hashed(new WeakReference<>(data), sha256(data));
+            lastHashed = hashed;
+        }
+        return hashed.sha256();
     }
 
     private static String sha256(Original data) throws IOException {
