@@ -41,11 +41,12 @@ public record Question(Kind kind, String subject, String scope, Message text, Li
         SECOND_TABLE,
         LIST,
         UNSEEN_ROWS,
+        SAME_ROWS,
         SHEET;
 
         /** Whether an answer can hold for later files. */
         public boolean canLast() {
-            return this != TOTAL;
+            return this != TOTAL && this != SAME_ROWS;
         }
 
         /** The name of such a question in {@code landfall.open}, such as {@code date-order}. */

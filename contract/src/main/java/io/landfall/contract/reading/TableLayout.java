@@ -16,17 +16,24 @@ import java.util.Map;
  *
  * @param tables one for each entry of the file or sheet that has rows, in order
  * @param answers the answers that it depends on, by {@link Question#id()}
+ * @param rowDigest equal for files with the same rows, whatever their formats; empty if the file is not compared by its rows
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TableLayout(
         FileFormat format,
         String charset,
         List<Table> tables,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> answers) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> answers,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String rowDigest) {
     /** Copies the collections. */
     public TableLayout {
         tables = List.copyOf(tables);
         answers = Map.copyOf(answers);
+    }
+
+    /** Without a digest. */
+    public TableLayout(FileFormat format, String charset, List<Table> tables, Map<String, String> answers) {
+        this(format, charset, tables, answers, "");
     }
 
     /** The charset of one of its tables. */
@@ -36,7 +43,7 @@ public record TableLayout(
 
     /** The same layout with other tables. */
     public TableLayout withTables(List<Table> others) {
-        return new TableLayout(format, charset, others, answers);
+        return new TableLayout(format, charset, others, answers, rowDigest);
     }
 
     /** Such as "Windows-1251, semicolons, header in line 4, total in line 212, agrees". */

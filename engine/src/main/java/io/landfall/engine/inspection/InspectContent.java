@@ -106,6 +106,7 @@ public final class InspectContent {
             return zip.around(
                     layout.isPresent()
                             ? TableRanges.pinned(contract, container, layout.get(), rangeBytes)
+                                    .withRowDigest(layout.get().rowDigest())
                             : new DeclaredContent(contract, rangeBytes).inspect(container, data));
         }
     }
@@ -123,6 +124,19 @@ public final class InspectContent {
             return new SampledText(
                             contract, isPlain ? rangeBytes : Long.MAX_VALUE, isPlain ? original.length() : 0, answers)
                     .read(in, data.get(0), isPlain);
+        }
+    }
+
+    /**
+     * The format of a file, by its first bytes.
+     *
+     * @throws UnreadableFileException if it is known to be no table
+     */
+    public FileFormat recognise(Original original) throws IOException {
+        try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
+            List<Container.Entry> data = new ZipContent(contract).data(container);
+            return Formats.recognise(
+                    container, ZipContent.likelyTables(data).get(0).number());
         }
     }
 

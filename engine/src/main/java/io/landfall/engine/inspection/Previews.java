@@ -107,6 +107,11 @@ final class Previews {
                         .filter(range -> range.entry() == 0)
                         .mapToLong(RecordRange::rows)
                         .sum());
+        return anonymous(original, found, List.of(firstEntry));
+    }
+
+    /** The same with these ranges. */
+    static LandedFile anonymous(Original original, Inspection found, List<RecordRange> ranges) {
         return new LandedFile(
                 ANY_FILE,
                 original.length(),
@@ -119,7 +124,7 @@ final class Previews {
                 found.charset(),
                 found.header(),
                 found.entries(),
-                List.of(firstEntry),
+                ranges,
                 List.of(),
                 List.of(),
                 Map.of(),

@@ -55,6 +55,13 @@ public record Inspection(
                 parameters);
     }
 
+    /** The same with a digest in its layout. */
+    public Inspection withRowDigest(String digest) {
+        Optional<TableLayout> digested = layout.map(
+                found -> new TableLayout(found.format(), found.charset(), found.tables(), found.answers(), digest));
+        return new Inspection(charset, header, entries, ranges, notes, companions, digested, parameters);
+    }
+
     /** A companion inside a zip. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record EntryCompanion(Companion companion, String entryName, byte[] content) {}

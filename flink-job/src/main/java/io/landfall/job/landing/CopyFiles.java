@@ -9,9 +9,11 @@ import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.InspectContent;
+import io.landfall.engine.inspection.RowDigest;
 import io.landfall.engine.inspection.ScanInPassing;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.source.BytesOriginal;
+import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.Claim.Reprocess;
 import io.landfall.job.landing.InboxReader.InaccessibleException;
@@ -225,8 +227,11 @@ final class CopyFiles {
         String sha256 = Hashes.sha256(content);
 
         try {
-            Inspection inspection =
-                    new InspectContent(contract, rangeBytes, file.lastingAnswers()).inspect(new BytesOriginal(content));
+            Original original = new BytesOriginal(content);
+            Inspection inspection = RowDigest.added(
+                    new InspectContent(contract, rangeBytes, file.lastingAnswers()).inspect(original),
+                    contract,
+                    original);
             return new CopiedFile(file, sha256, Optional.empty(), Optional.of(inspection), Optional.empty(), List.of());
         } catch (UnreadableFileException e) {
             return CopiedFile.failed(file, sha256, e.failure("landing"));

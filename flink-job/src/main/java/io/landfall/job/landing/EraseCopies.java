@@ -48,6 +48,7 @@ public final class EraseCopies {
             }
         }
         if (!unit.isOfMany()) {
+            SameRows.erase(hdfs, entry);
             hdfs.deleteFolder(Layout.raw(unit, date));
             return;
         }

@@ -11,6 +11,7 @@ import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.InspectContent;
+import io.landfall.engine.inspection.RowDigest;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.Original;
@@ -65,6 +66,12 @@ final class ExamineFile {
                     ? copied.inspection().get()
                     : inspect(claim, contract, raw.orElseThrow());
             checkRows(inspection, contract);
+            if (raw.isPresent() && !claim.keepsLayout()) {
+                inspection = RowDigest.added(
+                        inspection,
+                        contract,
+                        hdfs.original(raw.get(), copied.claimed().bytes()));
+            }
             for (Inspection.EntryCompanion inside : inspection.companions()) {
                 came.removeIf(
                         companion -> companion.name().equals(inside.companion().name()));

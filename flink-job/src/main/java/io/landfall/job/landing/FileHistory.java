@@ -251,6 +251,27 @@ public final class FileHistory {
         return holders;
     }
 
+    /** The files in units of many that have one of these row digests, whether their rows count or not. */
+    List<RowHolder> rowHolders(String dataset, Set<String> digests) throws IOException {
+        List<RowHolder> holders = new ArrayList<>();
+        OpenUnits open = shared(dataset).open;
+        synchronized (open) {
+            open.refresh(hdfs);
+            holders.addAll(open.rowHolders(hdfs));
+        }
+        for (UnitRef unit : sealedUnits(dataset, digests).values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .toList()) {
+            hdfs.ledger()
+                    .entries(unit)
+                    .orElse(List.of())
+                    .forEach(entry -> RowHolder.of(entry).ifPresent(holders::add));
+        }
+        holders.removeIf(holder -> !digests.contains(holder.digest()));
+        return holders;
+    }
+
     private void addHolders(UnitRef unit, String sha256, Map<String, List<ContentHolder>> candidates)
             throws IOException {
         for (LedgerEntry entry : hdfs.ledger().entries(unit).orElse(List.of())) {

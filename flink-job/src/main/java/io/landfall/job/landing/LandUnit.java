@@ -183,6 +183,7 @@ public final class LandUnit {
         older.forEach((sha256, holder) -> holders.put(sha256, holder.file()));
         Map<FileRef, FileRef> repeated = new HashMap<>();
         List<ExaminedFile> files = new ArrayList<>();
+        SameRows sameRows = new SameRows(hdfs, claim, copied.files());
         for (CopiedFile file : copied.files()) {
             FileRef holder = file.isRefused() ? null : holders.get(file.sha256());
             if (holder != null) {
@@ -190,7 +191,7 @@ public final class LandUnit {
                 files.add(ExaminedFile.stopped(file, Optional.empty(), file.companions()));
                 continue;
             }
-            ExaminedFile examined = examining.examine(claim, contract, file, copied.single());
+            ExaminedFile examined = sameRows.check(examining.examine(claim, contract, file, copied.single()));
             files.add(examined);
             if (skipsDuplicates && examined.failure().isEmpty()) {
                 holders.put(file.sha256(), file.file());

@@ -8,6 +8,7 @@ import io.landfall.engine.manifest.Manifest;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +27,7 @@ final class OpenUnits {
     private final Map<String, Claim> byFile = new HashMap<>();
     private final Set<UnitRef> queued = new HashSet<>();
     private final Map<UnitRef, Map<String, ContentHolder>> contents = new HashMap<>();
+    private final Map<UnitRef, List<RowHolder>> rows = new HashMap<>();
 
     OpenUnits(String dataset) {
         this.dataset = dataset;
@@ -47,6 +49,7 @@ final class OpenUnits {
             byFile.values().removeIf(claim -> !claims.containsKey(claim.unit()));
         }
         contents.keySet().retainAll(claimed); // what was sealed meanwhile is in the ledger
+        rows.keySet().retainAll(claimed);
         for (UnitRef unit : claimed) {
             if (!claims.containsKey(unit)) {
                 LostFile.read(hdfs, Layout.claim(unit), Claim.class).ifPresent(this::add);
@@ -72,21 +75,16 @@ final class OpenUnits {
     /** Takes up what a unit that has just landed holds, without reading its manifest. */
     void landed(Manifest manifest) {
         contents.put(manifest.unit(), holders(manifest));
+        rows.put(
+                manifest.unit(),
+                manifest.files().stream()
+                        .flatMap(file -> RowHolder.of(file.file(), file.sha256(), file.layout()).stream())
+                        .toList());
     }
 
     /** Who holds a content in a unit that has landed. */
     Optional<ContentHolder> holder(Hdfs hdfs, String sha256) throws IOException {
-        for (UnitRef unit : queued) {
-            if (!contents.containsKey(unit) && claims.containsKey(unit)) {
-                String path = Layout.manifest(unit, claims.get(unit).date());
-                contents.put(
-                        unit,
-                        hdfs.read(path)
-                                .flatMap(LostFile.unlessDamaged(Manifest::read))
-                                .map(OpenUnits::holders)
-                                .orElse(Map.of()));
-            }
-        }
+        readManifests(hdfs);
         for (Map<String, ContentHolder> of : contents.values()) {
             ContentHolder holder = of.get(sha256);
             if (holder != null) {
@@ -94,6 +92,22 @@ final class OpenUnits {
             }
         }
         return Optional.empty();
+    }
+
+    /** The files with a row digest in the units that have landed. */
+    List<RowHolder> rowHolders(Hdfs hdfs) throws IOException {
+        readManifests(hdfs);
+        return rows.values().stream().flatMap(List::stream).toList();
+    }
+
+    private void readManifests(Hdfs hdfs) throws IOException {
+        for (UnitRef unit : queued) {
+            if (!contents.containsKey(unit) && claims.containsKey(unit)) {
+                hdfs.read(Layout.manifest(unit, claims.get(unit).date()))
+                        .flatMap(LostFile.unlessDamaged(Manifest::read))
+                        .ifPresentOrElse(this::landed, () -> contents.put(unit, Map.of()));
+            }
+        }
     }
 
     private static Map<String, ContentHolder> holders(Manifest manifest) {
