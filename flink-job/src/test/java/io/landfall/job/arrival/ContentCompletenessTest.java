@@ -17,6 +17,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -297,6 +298,19 @@ class ContentCompletenessTest {
         assertThat(watched.waiting(80)).containsExactly("a.gz: its bytes: it can't be read (AccessDenied)");
         inbox.unreadable.clear();
         assertThat(watched.names(200)).containsExactly("a.gz");
+    }
+
+    @ParameterizedTest
+    @EnumSource(FileFormat.class)
+    void judgesAFileOfAnotherFormatByItsOwn(FileFormat declared) throws IOException {
+        for (String text : List.of("a,b\n1,2\n", "[Report]\na,b\n1,2\n", "PART,b\n1,2\n")) {
+            assertThat(contradiction(utf8(text), "a.csv", declared)).isEmpty();
+        }
+        String cut = "<?xml version=\"1.0\"?><rows><row a=\"1\"/>";
+        assertThat(contradiction(utf8(cut), "a.xml", declared)).isPresent();
+        Shape shape = new Shape(declared, "UTF-8", Optional.of(new Trailer("END", 0)));
+        assertThat(ContentCompleteness.missingPart(new FakeInbox.Bytes(utf8(cut + "</rows>")), "a.xml", shape))
+                .isEmpty();
     }
 
     private static void assertEveryCutIsFound(byte[] whole, String name, FileFormat format) throws IOException {
