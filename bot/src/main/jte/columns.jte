@@ -16,7 +16,7 @@
               <input name="name" value="${column.name()}" required pattern="[a-z][a-z0-9_]{0,63}" maxlength="64" autocomplete="off"
                 title="${texts.get("column.name")}" aria-label="${texts.get("column")}" data-submit></form>@endif@if(RuleWords.header(column).isPresent())<small><bdi>${RuleWords.header(column).get()}</bdi></small>@endif</td>
           <td>${RuleWords.type(column, texts)}@if(column.unit().isPresent()), ${column.unit().get()}@endif</td>
-          <td>${String.join("; ", RuleWords.rules(column, texts))}</td>
+          <td>${String.join("; ", RuleWords.rules(column, contract, texts))}</td>
         </tr>
       @endfor
     </tbody>

@@ -31,7 +31,7 @@
     <h2>${texts.get("proposal.rejects")}</h2>
     <ul>
       @for(RejectedLine row : proposed.rejects())
-        <li>${texts.get("file.line", row.line())} <bdi>${texts.said(row.coded())}</bdi></li>
+        <li>@if(!row.namesItsPlace())${texts.get("file.line", row.line())} @endif<bdi>${texts.said(row.coded())}</bdi></li>
       @endfor
     </ul>
   @endif

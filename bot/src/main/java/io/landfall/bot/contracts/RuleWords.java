@@ -44,10 +44,10 @@ public final class RuleWords {
     }
 
     /** What a column's values must be. */
-    public static List<String> rules(Column column, Texts texts) {
+    public static List<String> rules(Column column, DatasetContract contract, Texts texts) {
         List<String> rules = new ArrayList<>();
         if (column.fromName().isPresent()) {
-            rules.add(texts.get("must.name"));
+            rules.add(texts.get(contract.reading().fromSheet().contains(column.name()) ? "must.sheet" : "must.name"));
         }
         if (column.required()) {
             rules.add(texts.get("must.required"));

@@ -27,4 +27,16 @@ public record RejectedLine(long line, String reason, Message coded) {
     public RejectedLine(long line, String reason) {
         this(line, reason, Message.NONE);
     }
+
+    /** Whether the reason begins with sheet and row, so that no line belongs in front of it. */
+    public boolean namesItsPlace() {
+        return coded.code().equals("sheet.row");
+    }
+
+    /** The reason behind its line, or behind its sheet and row. */
+    public Message withPlace() {
+        return namesItsPlace()
+                ? coded
+                : Message.of("row.in-line").with("line", line).with("reason", coded);
+    }
 }

@@ -32,7 +32,7 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
 
     static ContractDifferences between(DatasetContract old, DatasetContract now) {
         ContractDifferences differences = new ContractDifferences(new ArrayList<>(), new ArrayList<>());
-        differences.columns(old.columns(), now.columns());
+        differences.columns(old, now);
         differences.reading(old, now);
         differences.arrival(old.arrival(), now.arrival());
         differences.fileRules(old.fileRules(), now.fileRules());
@@ -46,18 +46,18 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
         return differences;
     }
 
-    private void columns(List<Column> old, List<Column> now) {
+    private void columns(DatasetContract old, DatasetContract now) {
         Map<String, Column> next = new HashMap<>();
-        now.forEach(column -> next.put(column.name(), column));
-        for (Column column : old) {
+        now.columns().forEach(column -> next.put(column.name(), column));
+        for (Column column : old.columns()) {
             Column successor = next.remove(column.name());
             if (successor == null) {
                 breaking.add(column.name() + " is gone");
             } else {
-                column(column, successor);
+                column(column, successor, !origin(column, old.reading()).equals(origin(successor, now.reading())));
             }
         }
-        for (Column column : now) {
+        for (Column column : now.columns()) {
             if (next.containsKey(column.name())) {
                 add(
                         column.presence() == Presence.MANDATORY,
@@ -66,18 +66,28 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
         }
     }
 
+    /** All that decides where the values of a column come from. */
+    private static List<Object> origin(Column column, ReadingRules reading) {
+        Optional<String> name = Optional.of(column.name());
+        return List.of(
+                column.source(),
+                column.position(),
+                column.fromName(),
+                reading.fromSheet().contains(column.name()),
+                reading.unpivot().map(ReadingRules.Unpivot::period).equals(name),
+                reading.unpivot().map(ReadingRules.Unpivot::value).equals(name));
+    }
+
     private void add(boolean breaks, String difference) {
         (breaks ? breaking : compatible).add(difference);
     }
 
-    private void column(Column old, Column now) {
+    private void column(Column old, Column now, boolean hasOtherOrigin) {
         String name = now.name();
         if (!old.type().equals(now.type())) {
             add(!isWider(old.type(), now.type()), name + " has another type or format");
         }
-        if (!old.source().equals(now.source())
-                || old.position() != now.position()
-                || !old.fromName().equals(now.fromName())) {
+        if (hasOtherOrigin) {
             breaking.add(name + " is read from another field");
         }
         if (old.required() != now.required()) {

@@ -190,6 +190,25 @@ class ApplyContractsTest {
         assertThat(version("rivers")).isEqualTo("1.0.0");
     }
 
+    @Test
+    void asksForANewMajorVersionIfValuesComeFromSheetsOrCrossTables() throws IOException {
+        String columns = COLUMNS
+                + ", {name: place, logicalType: string, customProperties: [{property: landfall.fromName, value: '(.*)'}]}";
+        Document first = contract("rivers", "1.0.0", columns);
+        contracts.apply(List.of(first), "anna");
+        files.put(Layout.ledger("rivers") + "/0123456789abcdef-g1.jsonl", new byte[0]);
+        String text = new String(first.content(), StandardCharsets.UTF_8);
+
+        for (String changed : List.of(
+                text.replace("fromName", "fromSheet"),
+                text + "\ncustomProperties: [{property: landfall.reading, value: ask},"
+                        + " {property: landfall.unpivot, value: {period: day, value: level}}]")) {
+            Document next = new Document(first.name(), changed.getBytes(StandardCharsets.UTF_8));
+            assertThatThrownBy(() -> contracts.apply(List.of(next), "anna"))
+                    .hasMessageContaining("is read from another field");
+        }
+    }
+
     private static Document withSql(String comment, String column) {
         String text = comment + new String(contract("rivers", "1.0.0", COLUMNS).content(), StandardCharsets.UTF_8)
                 + "\n--- # sql\nCREATE VIEW result AS SELECT *, " + column + " FROM input;";

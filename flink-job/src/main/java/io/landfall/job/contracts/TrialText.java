@@ -7,6 +7,7 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.trial.ContractTrial;
 import io.landfall.engine.trial.ContractTrial.Violation;
+import io.landfall.engine.validation.RejectedRow;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
@@ -75,23 +76,28 @@ record TrialText(PrintStream stream, int examples) {
         }
     }
 
+    private static String place(RejectedRow row) {
+        return (row.sheet().isEmpty() ? "line " : "sheet " + UntrustedText.line(row.sheet(), LONGEST_REASON) + ", row ")
+                + row.line();
+    }
+
     private void violations(ContractTrial trial) {
         for (Violation violation : trial.violations()
                 .subList(0, Math.min(MOST_VIOLATIONS, trial.violations().size()))) {
             stream.printf(
                     Locale.ROOT,
-                    "  %,d row%s line %d: %s%n",
+                    "  %,d row%s %s: %s%n",
                     violation.rows(),
                     violation.rows() == 1 ? "," : "s, first",
-                    violation.first().line(),
+                    place(violation.first()),
                     UntrustedText.line(violation.first().first().reason().english(), LONGEST_REASON));
             violation.examples().stream()
                     .skip(1)
                     .limit(examples - 1L)
                     .forEach(row -> stream.printf(
                             Locale.ROOT,
-                            "      line %d: %s%n",
-                            row.line(),
+                            "      %s: %s%n",
+                            place(row),
                             UntrustedText.line(row.first().reason().english(), LONGEST_REASON)));
         }
         if (trial.violations().size() > MOST_VIOLATIONS) {

@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.FileRules;
+import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.FormulaEscape;
 import io.landfall.engine.inspection.LocalInspection;
@@ -74,9 +75,7 @@ final class CorrectedTable {
         LocalRows.read(file, table, original, Corrections.NONE, batch -> {
             boolean[] present = batch.context().present();
             TypedBatch typed = validation.validate(batch);
-            typed.rejected()
-                    .forEach(row -> problems.add(
-                            Message.of("row.in-line").with("line", row.line()).with("reason", row.coded())));
+            typed.rejected().forEach(row -> problems.add(new RejectedLine(row.line(), row.coded()).withPlace()));
             for (int n = 0; n < typed.selected(); n++) {
                 int row = typed.selectedRow(n);
                 String generation = text(typed, 1, row);

@@ -43,10 +43,8 @@ final class FileLimits {
         }
         Optional<RejectLimit> limit = rules.rejected();
         if (limit.isPresent() && !limit.get().holds(rows.quarantined(), rows.read())) {
-            List<Message> lines = firstRejects.stream()
-                    .map(row ->
-                            Message.of("row.in-line").with("line", row.line()).with("reason", row.coded()))
-                    .toList();
+            List<Message> lines =
+                    firstRejects.stream().map(RejectedLine::withPlace).toList();
             Message first = lines.isEmpty()
                     ? Message.NONE
                     : Message.of("file.first-rejected").with("rows", lines);
