@@ -4,6 +4,7 @@
 @import io.landfall.bot.text.Texts
 @import io.landfall.bot.report.Reports
 @import io.landfall.contract.event.EventData.Document
+@import io.landfall.bot.file.FileCommandButton
 @import io.landfall.contract.ledger.RejectedLine
 @import java.util.List
 @import java.util.Optional
@@ -40,6 +41,11 @@
       <button data-post="/datasets/${file.file().dataset()}/accept">${texts.get("accept")}</button>
     </p>
   @endif
+  @if(file.state().equals("waiting") && FileCommandButton.canInclude(file.message()))
+    <p class="actions">
+      <button data-post="/files/${file.file().key()}/include">${texts.get("file.include")}</button>
+    </p>
+  @endif
   @if(file.rows().read() > 0)
     <dl class="numbers">
       <div><dt>${texts.get("read")}</dt><dd>${texts.number(file.rows().read())}</dd></div>
@@ -63,7 +69,7 @@
     @if(!file.firstRejects().isEmpty())
       <ul>
         @for(RejectedLine row : file.firstRejects())
-          <li>${texts.get("file.line", row.line())} <bdi>${texts.said(row.coded())}</bdi></li>
+          <li>@if(!row.namesItsPlace())${texts.get("file.line", row.line())} @endif<bdi>${texts.said(row.coded())}</bdi></li>
         @endfor
       </ul>
     @endif

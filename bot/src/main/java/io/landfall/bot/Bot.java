@@ -21,10 +21,10 @@ import io.landfall.bot.deployment.Deployments;
 import io.landfall.bot.event.EventReaction;
 import io.landfall.bot.event.LastSeen;
 import io.landfall.bot.event.TakeEvents;
-import io.landfall.bot.file.AgainButton;
 import io.landfall.bot.file.AnswerButton;
 import io.landfall.bot.file.DetailsButton;
 import io.landfall.bot.file.Digests;
+import io.landfall.bot.file.FileCommandButton;
 import io.landfall.bot.file.FileNotifier;
 import io.landfall.bot.file.FilePages;
 import io.landfall.bot.file.FileReportButton;
@@ -96,6 +96,7 @@ import java.util.Map;
  */
 final class Bot implements AutoCloseable {
     private final Database database;
+    private final FileStates files = new FileStates();
     private final Clock clock;
     private final Signal toAnswer = new Signal();
     private final Signal toSend = new Signal();
@@ -127,7 +128,6 @@ final class Bot implements AutoCloseable {
         this.chats = new Chats(settings.chats(), clock);
         Datasets datasets = new Datasets(database);
         this.deliveries = new ReportDeliveries(messages, events, datasets, clock);
-        FileStates files = new FileStates();
         this.mails = new Mails(database, settings.mail(), new OutboxDocuments(settings.outbox()), clock);
         LastSeen lastSeen = new LastSeen();
         Persons persons = new Persons(settings.allowed(), clock);
@@ -157,7 +157,8 @@ final class Bot implements AutoCloseable {
                 rejectsButton,
                 new DetailsButton(files, messages),
                 new FileReportButton(files, reports, deliveries),
-                new AgainButton(files, pending, messages),
+                FileCommandButton.again(files, pending, messages),
+                FileCommandButton.include(files, pending, messages),
                 new AnswerButton(files, pending, messages),
                 new AcceptButton(pending, messages),
                 new PersonButton(persons, records, messages)));

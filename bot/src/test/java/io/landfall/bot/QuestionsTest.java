@@ -93,6 +93,20 @@ class QuestionsTest {
         }
     }
 
+    @Test
+    void includesAFileByItsButtonOrItsName() throws Exception {
+        try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT)) {
+            FileRef file = TestEvents.file("north/may 1.ods");
+            Map<String, String> expected = Map.of("dataset", "climate-daily", "name", file.name());
+            bot.take(List.of(TestEvents.waiting(file, 0, "a name that matches *.csv, as all files in the folder a")));
+
+            bot.receive(TestUpdates.press(1, 1, "include:" + file.key()));
+            assertThat(arguments(bot.awaitCommand())).isEqualTo(expected);
+            bot.receive(TestUpdates.text(2, LoneBot.CHAT, "/include climate-daily north/may 1.ods"));
+            assertThat(arguments(bot.awaitCommand())).isEqualTo(expected);
+        }
+    }
+
     private static Map<String, String> arguments(StageEvent command) {
         return ((EventData.Command) command.data()).arguments();
     }

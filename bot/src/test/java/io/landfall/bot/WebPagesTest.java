@@ -234,6 +234,15 @@ class WebPagesTest {
     }
 
     @Test
+    void offersToIncludeAFileThatNoPatternMatches() throws Exception {
+        FileRef file = TestEvents.file("weather.ods");
+        bot.take(List.of(TestEvents.waiting(file, 0, "a name that matches *.csv, as all files in the folder a")));
+        assertThat(browser.send(request("/files/" + file.key()).build(), HttpResponse.BodyHandlers.ofString())
+                        .body())
+                .contains("/files/" + file.key() + "/include");
+    }
+
+    @Test
     void waitsForAWorkbookThatTakesMinutesAndFailsVisiblyWithoutOne() throws Exception {
         FileRef file = TestEvents.file("weather.csv");
         String page = "/rejects/climate-daily/" + file.fileId();

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 /** The commands to the streaming job, and what the words behind each of them mean. */
 enum JobVerb {
     ACCEPT("accept", "", Form.DATASET),
+    INCLUDE("include", "weather.xlsx", Form.NAME),
     REPROCESS("reprocess", "weather.csv", Form.FILES),
     VERIFY("verify", "2012-01-01 2012-12-31", Form.FILES),
     PAUSE("pause", "", Form.DATASET),
@@ -34,6 +35,7 @@ enum JobVerb {
     /** What is expected behind the name of the dataset. */
     private enum Form {
         DATASET,
+        NAME,
         FILES,
         REASON
     }
@@ -67,6 +69,7 @@ enum JobVerb {
         return switch (form) {
             case DATASET ->
                 words.isEmpty() ? Optional.of(this == ACCEPT ? Map.of("ask", "true") : Map.of()) : Optional.empty();
+            case NAME -> words.isEmpty() ? Optional.empty() : Optional.of(Map.of("name", String.join(" ", words)));
             case FILES -> files(words, file);
             case REASON ->
                 words.size() < 2

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 /** The list of files, and one file with what became of it. */
 public final class FilePages implements WebFeature {
     private static final int PAGE = 50;
-    private static final Set<String> VERBS = Set.of("reprocess", "withdraw", "fail");
+    private static final Set<String> VERBS = Set.of("reprocess", "withdraw", "fail", "include");
 
     /** States of a version that takes the place of all before it. */
     private static final Set<String> FINAL = Set.of("stored", "partly", "empty", "withdrawn");
@@ -194,7 +194,7 @@ public final class FilePages implements WebFeature {
             throw new NotFoundResponse(verb);
         }
         FileRef file = state(context).file();
-        Map<String, String> arguments = new TreeMap<>(Map.of("dataset", file.dataset(), "fileId", file.fileId()));
+        Map<String, String> arguments = new TreeMap<>(FileCommandButton.arguments(verb, file));
         Optional.ofNullable(context.formParam("reason")).ifPresent(reason -> arguments.put("reason", reason));
         commands.answer(context, verb, arguments);
     }

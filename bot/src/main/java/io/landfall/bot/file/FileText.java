@@ -184,11 +184,11 @@ final class FileText {
             RuleText.write(text, state.rejects(), MOST_RULES, texts);
         }
         for (RejectedLine row : first) {
-            text.text("   ")
-                    .say("file.line", row.line())
-                    .text(" ")
-                    .note(row.coded())
-                    .line();
+            text.text("   ");
+            if (!row.namesItsPlace()) {
+                text.say("file.line", row.line()).text(" ");
+            }
+            text.note(row.coded()).line();
         }
     }
 
@@ -219,6 +219,11 @@ final class FileText {
     }
 
     private static List<List<Button>> buttons(FileState state, Texts texts) {
+        if (state.waitsFor().filter(FileCommandButton::canInclude).isPresent()) {
+            return List.of(List.of(new Button(
+                    texts.get("file.include"),
+                    FileCommandButton.INCLUDE + ":" + state.file().key())));
+        }
         if (state.waitsForProposal()) {
             return List.of(List.of(new Button(
                     texts.get("file.accept"), "accept:" + state.file().dataset())));
@@ -245,7 +250,7 @@ final class FileText {
                 && (state.sealed().isPresent() || state.failed().isPresent())) {
             again.add(new Button(
                     texts.get("reprocess"),
-                    AgainButton.WORD + ":" + state.file().key()));
+                    FileCommandButton.AGAIN + ":" + state.file().key()));
         }
         return again.isEmpty() ? List.of(row) : List.of(row, again);
     }

@@ -29,7 +29,8 @@ public enum Role {
     public static Role needed(String verb) {
         return switch (verb) {
             case "report", "sample", "rejects" -> VIEWER;
-            case "accept", "answer", "reopen", "propose", "reprocess", "try", "verify", "fail", "withdraw" -> SENDER;
+            case "accept", "include", "answer", "reopen", "propose", "reprocess", "try", "verify", "fail", "withdraw" ->
+                SENDER;
             default -> ADMIN;
         };
     }

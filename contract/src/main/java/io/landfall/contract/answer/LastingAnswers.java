@@ -41,7 +41,25 @@ public record LastingAnswers(List<Lasting> answers) {
             Message label,
             Optional<Alias> alias,
             String by,
-            Instant at) {}
+            Instant at) {
+        private static final String INCLUDE = "include:";
+
+        /** The decision that the contract takes the files that match a pattern. */
+        public static Lasting including(String pattern, String by, Instant at) {
+            return new Lasting(
+                    INCLUDE + pattern,
+                    "",
+                    pattern,
+                    Message.of("command.include.label").with("pattern", pattern),
+                    Optional.empty(),
+                    by,
+                    at);
+        }
+
+        private boolean addsPattern() {
+            return question.startsWith(INCLUDE);
+        }
+    }
 
     /** Another header of a column. */
     public record Alias(String column, String header) {}
@@ -61,7 +79,9 @@ public record LastingAnswers(List<Lasting> answers) {
     /** The choices that hold for the file with this name, by the ids of their questions. */
     public Map<String, String> forFile(String name) {
         return answers.stream()
-                .filter(answer -> answer.alias().isEmpty() && answer.folder().equals(folderOf(name)))
+                .filter(answer -> answer.alias().isEmpty()
+                        && !answer.addsPattern()
+                        && answer.folder().equals(folderOf(name)))
                 .collect(Collectors.toMap(Lasting::question, Lasting::choice));
     }
 
@@ -70,6 +90,14 @@ public record LastingAnswers(List<Lasting> answers) {
         return answers.stream()
                 .flatMap(answer -> answer.alias().stream())
                 .distinct()
+                .toList();
+    }
+
+    /** The file patterns that {@code include} added to the contract. */
+    public List<String> patterns() {
+        return answers.stream()
+                .filter(Lasting::addsPattern)
+                .map(Lasting::choice)
                 .toList();
     }
 

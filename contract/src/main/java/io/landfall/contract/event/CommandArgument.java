@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 enum CommandArgument {
     DATASET("dataset", Message.of("argument.dataset"), "(?s).+"),
     FILE_ID("fileId", Message.of("argument.file-id"), "[0-9a-f]{16}"),
+    NAME("name", Message.of("argument.name"), "(?s).+"),
     FROM("from", Message.of("argument.day"), "[0-9]{4}-[0-9]{2}-[0-9]{2}"),
     TO("to", Message.of("argument.day"), "[0-9]{4}-[0-9]{2}-[0-9]{2}"),
     FILES("files", Message.of("argument.files"), "(?s).+"),

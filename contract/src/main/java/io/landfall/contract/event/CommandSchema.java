@@ -13,6 +13,7 @@ import static io.landfall.contract.event.CommandArgument.FROM;
 import static io.landfall.contract.event.CommandArgument.LANGUAGE;
 import static io.landfall.contract.event.CommandArgument.LASTING;
 import static io.landfall.contract.event.CommandArgument.LIST;
+import static io.landfall.contract.event.CommandArgument.NAME;
 import static io.landfall.contract.event.CommandArgument.OLDER;
 import static io.landfall.contract.event.CommandArgument.OLDER_CONTRACTS;
 import static io.landfall.contract.event.CommandArgument.PARALLELISM;
@@ -64,6 +65,7 @@ record CommandSchema(String verb, String recipient, List<CommandArgument> requir
                             "answer", FLINK_JOB, List.of(DATASET, QUESTION, CHOSEN), List.of(FILE_ID, LASTING)),
                     new CommandSchema("reopen", FLINK_JOB, List.of(DATASET), List.of(FILE_ID, QUESTION, ALL_FILES)),
                     new CommandSchema("propose", FLINK_JOB, List.of(DATASET), List.of(ANSWERS, RENAME)),
+                    new CommandSchema("include", FLINK_JOB, List.of(DATASET, NAME), List.of()),
                     new CommandSchema("pause", FLINK_JOB, List.of(DATASET), List.of()),
                     new CommandSchema("resume", FLINK_JOB, List.of(DATASET), List.of()),
                     new CommandSchema("fail", FLINK_JOB, List.of(DATASET, FILE_ID, REASON), List.of()),

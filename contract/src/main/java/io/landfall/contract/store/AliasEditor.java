@@ -1,6 +1,7 @@
 package io.landfall.contract.store;
 
 import io.landfall.contract.answer.LastingAnswers.Alias;
+import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.json.Json;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -17,9 +18,10 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** Changes {@code landfall.aliases} in the text of a valid contract, so that its comments and its form stay. */
+/** Changes aliases and file patterns in the text of a valid contract, so that its comments and its form stay. */
 final class AliasEditor {
     private static final String PROPERTY = "landfall.aliases";
+    private static final String FILE_PATTERN = "landfall.filePattern";
     private static final String CUSTOM = "customProperties";
     private static final Pattern SECTION = Pattern.compile("\n--- # (sql|table \\w+)\n");
 
@@ -52,19 +54,69 @@ final class AliasEditor {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
+    /** The document with a file pattern beside those that it declares or has by default. */
+    byte[] withPattern(String pattern) {
+        return addPattern(pattern).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The document without a file pattern, unless that is its only one. */
+    byte[] withoutPattern(String pattern) {
+        boolean isKept = !patterns().contains(pattern) || patterns().size() == 1;
+        return (!isKept && declaredPatterns().orElse(root) instanceof SequenceNode list ? remove(list, pattern) : text)
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    private String addPattern(String pattern) {
+        List<String> before = patterns();
+        if (before.contains(pattern)) {
+            return text;
+        }
+        String all = json(Stream.concat(Stream.of(pattern), before.stream()).toList());
+        Optional<Node> declared = declaredPatterns();
+        if (declared.isPresent()) {
+            return declared.get() instanceof SequenceNode list
+                    ? prepend(list, json(pattern))
+                    : replace(
+                            index(declared.get().getStartMark()),
+                            index(declared.get().getEndMark()),
+                            all);
+        }
+        String property = "{property: " + FILE_PATTERN + ", value: " + all + "}";
+        return addProperty((MappingNode) root, "apiVersion", property);
+    }
+
+    private List<String> patterns() {
+        return ContractReader.read("contract" + ContractReader.SUFFIX, text.getBytes(StandardCharsets.UTF_8))
+                .arrival()
+                .include();
+    }
+
+    private Optional<Node> declaredPatterns() {
+        return items(root, CUSTOM)
+                .filter(property -> has(property, "property", FILE_PATTERN))
+                .findFirst()
+                .flatMap(property -> member(property, "value"))
+                .map(NodeTuple::getValueNode);
+    }
+
     private String add(MappingNode column, String header) {
         Optional<SequenceNode> aliases = aliases(column);
         if (aliases.isPresent()) {
             return texts(aliases.get()).contains(header) ? text : prepend(aliases.get(), json(header));
         }
         String property = "{property: " + PROPERTY + ", value: [" + json(header) + "]}";
-        Optional<SequenceNode> properties = list(column, CUSTOM);
+        return addProperty(column, "name", property);
+    }
+
+    /** A new list of properties goes behind the member with this key. */
+    private String addProperty(MappingNode owner, String key, String property) {
+        Optional<SequenceNode> properties = list(owner, CUSTOM);
         if (properties.isPresent()) {
             return prepend(properties.get(), property);
         }
-        NodeTuple name = member(column, "name").orElseThrow();
+        NodeTuple name = member(owner, key).orElseThrow();
         int end = index(name.getValueNode().getEndMark());
-        if (column.getFlowStyle() == FlowStyle.FLOW) {
+        if (owner.getFlowStyle() == FlowStyle.FLOW) {
             return replace(end, end, ", " + CUSTOM + ": [" + property + "]");
         }
         while (end < text.length() && text.charAt(end) != '\r' && text.charAt(end) != '\n') {

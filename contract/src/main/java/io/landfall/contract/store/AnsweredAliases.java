@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The aliases that answers added to contracts in force. The documents that people keep in a folder lack them. */
+/** The aliases and file patterns that answers added to contracts in force. The documents that people keep in a folder lack them. */
 public final class AnsweredAliases {
     private final LedgerFiles files;
     private final ContractStore store;
@@ -44,11 +44,31 @@ public final class AnsweredAliases {
                 .toList();
     }
 
+    /** The file patterns that a contract lacks, and gets when it is applied. */
+    public List<String> patternsMissingIn(DatasetContract contract) throws IOException {
+        List<String> added = LastingAnswers.read(files, contract.dataset()).patterns();
+        Optional<String> sha256 = added.isEmpty()
+                ? Optional.empty()
+                : store.current().map(set -> set.contracts().get(contract.dataset()));
+        if (sha256.isEmpty()) {
+            return List.of();
+        }
+        return added.stream()
+                .filter(store.contract(contract.dataset(), sha256.get())
+                        .arrival()
+                        .include()::contains)
+                .filter(pattern -> !contract.arrival().include().contains(pattern))
+                .toList();
+    }
+
     /** The document of a contract with what it lacks; the same object if that is nothing. */
     Document addTo(Document document, DatasetContract contract) throws IOException {
         Document complete = document;
         for (Alias alias : missingIn(contract)) {
             complete = new Document(document.name(), new AliasEditor(complete.content()).with(alias));
+        }
+        for (String pattern : patternsMissingIn(contract)) {
+            complete = new Document(document.name(), new AliasEditor(complete.content()).withPattern(pattern));
         }
         return complete;
     }

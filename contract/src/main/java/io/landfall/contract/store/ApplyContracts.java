@@ -59,7 +59,7 @@ public final class ApplyContracts {
     }
 
     /**
-     * Puts new and changed contracts into force. Those of other datasets stay, and so do aliases from answers.
+     * Puts new and changed contracts into force. Those of other datasets stay, and so does what answers added.
      *
      * @return the new set; empty if nothing differs from what is in force
      * @throws InvalidContractException with all problems; nothing changes then
@@ -93,6 +93,20 @@ public final class ApplyContracts {
     /** Removes an alias from the contract in force. */
     public void removeAlias(String dataset, LastingAnswers.Alias alias, String by) throws IOException {
         edit(dataset, by, editor -> editor.without(alias));
+    }
+
+    /**
+     * Adds a file pattern to the contract in force.
+     *
+     * @throws InvalidContractException if the contract can't have it
+     */
+    public void addPattern(String dataset, String pattern, String by) throws IOException {
+        edit(dataset, by, editor -> editor.withPattern(pattern));
+    }
+
+    /** Removes a file pattern from the contract in force. */
+    public void removePattern(String dataset, String pattern, String by) throws IOException {
+        edit(dataset, by, editor -> editor.withoutPattern(pattern));
     }
 
     private void edit(String dataset, String by, Function<AliasEditor, byte[]> edit) throws IOException {

@@ -53,6 +53,27 @@ class AliasEditorTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "customProperties:\n- {property: landfall.format, value: xlsx}",
+                "customProperties: [{property: landfall.filePattern, value: '*.csv'}]",
+                "customProperties:\n  - property: landfall.filePattern\n    value:\n    - a*.csv # old\n    - b*.csv"
+            })
+    void addsAFilePatternToTheDeclaredOrDefaultOnes(String properties) {
+        byte[] before = (HEAD + BLOCK.indent(2) + properties).getBytes(StandardCharsets.UTF_8);
+        byte[] added = new AliasEditor(before).withPattern("**.ods");
+
+        assertThat(patterns(added)).contains("**.ods").containsAll(patterns(before));
+        assertThat(new AliasEditor(added).withPattern("**.ods")).isEqualTo(added);
+        assertThat(patterns(new AliasEditor(added).withoutPattern("**.ods"))).isEqualTo(patterns(before));
+    }
+
+    private static List<String> patterns(byte[] document) {
+        return ContractReader.read("sales.odcs.yaml", document).arrival().include();
+    }
+
     private static List<String> aliases(byte[] document) {
         return ContractReader.read("sales.odcs.yaml", document)
                 .reading()

@@ -75,7 +75,8 @@ final class UnknownFiles {
                     folder,
                     Message.of("wait.name")
                             .with("patterns", near.arrival().include())
-                            .with("folder", folder)));
+                            .with("folder", folder)
+                            .with("file", file.name().substring(slash + 1))));
         }
         String dataset = CleanNames.dataset(slash < 0 ? FileKind.stem(file.name()) : folder);
         if (inForce.containsKey(dataset)) {

@@ -14,6 +14,7 @@ import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.CommandLog;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,6 +59,7 @@ final class Control {
         verbs.put("reprocess", new ReprocessFiles(contracts, hdfs, commands, each));
         verbs.put("answer", new AnswerQuestion(contracts, hdfs, answers, each, clock));
         verbs.put("reopen", new ReopenQuestion(contracts, hdfs, answers, each));
+        verbs.put("include", new IncludeFiles(contracts, commands, answers, Path.of(settings.inbox()), clock));
         verbs.put("pause", new PauseDataset(contracts, hdfs, clock));
         verbs.put("resume", new ResumeDataset(hdfs));
         verbs.put("fail", new FailFile(contracts, hdfs, clock));

@@ -28,7 +28,7 @@ final class KeepAnswers {
         this.contracts = new ApplyContracts(hdfs, clock);
     }
 
-    /** Adds answers, and puts their aliases into force. */
+    /** Adds answers, and puts their aliases and file patterns into force. */
     synchronized void add(Order order, List<Lasting> answers) throws IOException, RefusedException {
         if (answers.isEmpty() || isDone(order)) {
             return;
@@ -42,6 +42,15 @@ final class KeepAnswers {
             throw new RefusedException(
                     Message.of("answer.alias-refused").with("error", Order.shortened(String.valueOf(e.getMessage()))));
         }
+        for (String pattern : new LastingAnswers(answers).patterns()) {
+            try {
+                contracts.addPattern(dataset, pattern, order.requestedBy());
+            } catch (InvalidContractException e) {
+                throw new RefusedException(Message.of("command.include.invalid")
+                        .with("pattern", pattern)
+                        .with("error", Order.shortened(String.valueOf(e.getMessage()))));
+            }
+        }
         LastingAnswers all = LastingAnswers.read(hdfs, dataset);
         for (Lasting answer : answers) {
             all = all.with(answer);
@@ -49,7 +58,7 @@ final class KeepAnswers {
         write(order, all);
     }
 
-    /** Removes answers, and takes their aliases out of force. */
+    /** Removes answers, and takes their aliases and file patterns out of force. */
     synchronized void remove(Order order, List<Lasting> answers) throws IOException {
         if (answers.isEmpty() || isDone(order)) {
             return;
@@ -57,6 +66,9 @@ final class KeepAnswers {
         String dataset = order.required("dataset");
         for (Alias alias : new LastingAnswers(answers).aliases()) {
             contracts.removeAlias(dataset, alias, order.requestedBy());
+        }
+        for (String pattern : new LastingAnswers(answers).patterns()) {
+            contracts.removePattern(dataset, pattern, order.requestedBy());
         }
         write(order, LastingAnswers.read(hdfs, dataset).without(answers::contains));
     }

@@ -70,7 +70,13 @@ final class ReopenQuestion implements Verb {
         ClaimEach.Claimed claimed =
                 each.claim(dataset, plan.files(), file -> reprocess.claimAfter(file, order.id(), terms));
         List<Message> words = new ArrayList<>();
-        words.add(Message.of("answer.reopened").with("files", claimed.claims().size()));
+        for (String pattern : new LastingAnswers(plan.lasting()).patterns()) {
+            words.add(Message.of("command.include.undone").with("pattern", pattern));
+        }
+        if (words.isEmpty()) {
+            words.add(
+                    Message.of("answer.reopened").with("files", claimed.claims().size()));
+        }
         for (LastingAnswers.Alias alias : new LastingAnswers(plan.lasting()).aliases()) {
             words.add(Message.of("answer.alias-removed")
                     .with("header", alias.header())

@@ -52,7 +52,8 @@ class UnknownFilesTest {
             FileArrived arrived =
                     (FileArrived) unknown.examine(file).orElseThrow().data();
             assertThat(arrived.waitingFor())
-                    .contains("a name that matches *.csv, as all files in the folder " + dataset);
+                    .contains("a name that matches *.csv, as all files in the folder " + dataset + "; 'include "
+                            + dataset + " a.yaml' takes it, and all other waiting and later files with its ending");
         }
     }
 }

@@ -101,6 +101,11 @@ final class ApplyCommand implements Callable<Integer> {
     private void reportAliases(Installation installation, DatasetContract contract) throws IOException {
         AnsweredAliases aliases =
                 new AnsweredAliases(new WebHdfsFiles(installation.connections().webHdfs()));
+        for (String pattern : aliases.patternsMissingIn(contract)) {
+            context.terminal()
+                    .say(contract.dataset() + " keeps the file pattern '" + Terminal.plain(pattern)
+                            + "' from include; ./landfall answer shows how to take it back");
+        }
         for (LastingAnswers.Alias alias : aliases.missingIn(contract)) {
             context.terminal()
                     .say(contract.dataset() + ": " + alias.column() + " keeps the alias '"

@@ -37,6 +37,7 @@ public final class LandfallCommand implements Callable<Integer> {
                 .addSubcommand(new ReprocessCommand(context))
                 .addSubcommand(new PauseCommand(context))
                 .addSubcommand(new ResumeCommand(context))
+                .addSubcommand(new IncludeCommand(context))
                 .addSubcommand(new FailCommand(context))
                 .addSubcommand(new WithdrawCommand(context))
                 .addSubcommand(new VerifyCommand(context))
