@@ -239,18 +239,7 @@ class AnswersTest {
     }
 
     private static CommandResult send(String name, String verb, Map<String, String> arguments) throws Exception {
-        String id = "answers-" + name;
-        int before = results(id).size();
-        CommandFiles.sendAgain(job.commands(), id, String.valueOf(before), verb, arguments);
-        RunningJob.await("the result of " + id, () -> results(id).size() > before);
-        return results(id).get(before);
-    }
-
-    private static List<CommandResult> results(String id) {
-        return CollectedEvents.all().stream()
-                .filter(event -> event.id().equals(id + "-result"))
-                .map(event -> (CommandResult) event.data())
-                .toList();
+        return job.ask("answers-" + name, verb, arguments);
     }
 
     private static List<String> rows(LedgerEntry entry) throws Exception {

@@ -2,6 +2,7 @@ package io.landfall.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
@@ -112,6 +114,21 @@ final class RunningJob implements AutoCloseable {
         Path part = target.resolveSibling("." + target.getFileName() + ".part");
         Files.write(part, content);
         Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Sends a command, perhaps again, and waits for its result. */
+    CommandResult ask(String id, String verb, Map<String, String> arguments) throws Exception {
+        int before = results(id).size();
+        CommandFiles.sendAgain(commands(), id, String.valueOf(before), verb, arguments);
+        await("the result of " + id, () -> results(id).size() > before);
+        return results(id).get(before);
+    }
+
+    private static List<CommandResult> results(String id) {
+        return CollectedEvents.all().stream()
+                .filter(event -> event.id().equals(id + "-result"))
+                .map(event -> (CommandResult) event.data())
+                .toList();
     }
 
     /** The ledger's entry of a generation, if there is one. */
