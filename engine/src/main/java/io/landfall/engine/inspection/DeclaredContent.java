@@ -16,6 +16,7 @@ import io.landfall.format.csv.RecordScanner;
 import io.landfall.format.record.RecordReader;
 import io.landfall.format.record.RecordSink;
 import io.landfall.format.text.TextCharset;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ import java.util.function.Supplier;
 
 /** Reads a file from beginning to end as its contract declares it, and in no other way. */
 final class DeclaredContent {
-    private static final int BLOCK = 16 << 10;
+    private static final int BLOCK = 8 << 10;
 
     private final DatasetContract contract;
     private final long rangeBytes;
@@ -77,6 +78,10 @@ final class DeclaredContent {
     }
 
     private String charset(Container container, Container.Entry entry) throws IOException {
+        if (!contract.csv().charset().equals(CsvDialect.FIND_CHARSET)) {
+            return TextCharset.find(
+                    contract.csv().charset(), new ByteArrayInputStream(container.head(entry.number())), List.of());
+        }
         List<String> words = contract.columns().stream().map(Column::source).toList();
         try (InputStream in = container.open(entry.number())) {
             return TextCharset.find(contract.csv().charset(), in, words);

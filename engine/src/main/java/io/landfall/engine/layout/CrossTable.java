@@ -80,7 +80,7 @@ public final class CrossTable {
                 table.sampled());
     }
 
-    /** The frame with a row more above or below its header, if that tells more periods apart or gives them their years. */
+    /** The frame with a row more above or below its header, if that distinguishes more periods or gives them their years. */
     static Frame widened(Frame frame, ColumnNames names) {
         List<Row> head = frame.rows();
         int from = frame.titles().size();

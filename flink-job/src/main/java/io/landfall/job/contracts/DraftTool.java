@@ -22,7 +22,7 @@ final class DraftTool {
     static final String USAGE = """
             Usage: ./landfall draft <file>… [options]
             Proposes a contract for the files of a new dataset, from all rows of some files, and tries it on them.
-            Reads CSV, JSON, Parquet, Avro and XLSX, also compressed.
+            Reads CSV, workbooks (XLSX, XLS, ODS, HTML), JSON, XML, DBF, Parquet and Avro, also compressed.
 
               --out <file>       write the contract to a new file, such as datasets/sales.odcs.yaml (default: print it)
               --dataset <name>   name of the dataset (default: from --out, or else from the file's name)

@@ -246,11 +246,14 @@ public final class Container implements Closeable {
                     : FileSignature.office();
         }
         InputStream decoded = decoded(entry);
+        if (kind == Kind.PLAIN) {
+            return decoded;
+        }
         try {
             PushbackInputStream text = new PushbackInputStream(decoded, HEAD);
             byte[] head = new byte[HEAD];
             int length = text.readNBytes(head, 0, HEAD);
-            if (kind != Kind.PLAIN && kindOf(head, length) != Kind.PLAIN) {
+            if (kindOf(head, length) != Kind.PLAIN) {
                 throw FileSignature.nested(kindOf(head, length));
             }
             text.unread(head, 0, length);
