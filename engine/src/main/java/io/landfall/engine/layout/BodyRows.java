@@ -7,7 +7,6 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Total;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
-import io.landfall.format.record.TypedCells;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ final class BodyRows {
     private final Frame frame;
     private final RowShape shape;
     private final Totals totals;
+    private final FormRows form;
     private final boolean hasTotals;
     private final LineAccount account = new LineAccount();
     private final List<Loose> pending = new ArrayList<>();
@@ -57,6 +57,7 @@ final class BodyRows {
         this.frame = frame;
         this.shape = shape;
         this.totals = totals;
+        this.form = new FormRows(frame, shape);
         this.hasTotals = hasTotals;
         Stream.of(frame.titles(), frame.header(), frame.units())
                 .flatMap(List::stream)
@@ -95,11 +96,7 @@ final class BodyRows {
     }
 
     private void take(Row row) throws UnreadableFileException {
-        boolean isBlank = row.extent() == 0
-                || (row.cells() instanceof TypedCells cells
-                        && cells.isSpare()
-                        && (rows > 0 || row.filled() == 1)
-                        && row.filled() < shape.used());
+        boolean isBlank = row.extent() == 0 || form.isSpare(row, previous);
         if (isBlank
                 && (row.misquoted()
                         || (shape.width() == 1
@@ -109,7 +106,9 @@ final class BodyRows {
         } else if (isBlank || (Remarks.isSeparator(row) && (shape.width() > 1 || rows == 0))) {
             account.skip(row, isBlank ? Kind.BLANK : Kind.SEPARATOR);
             afterRule = true;
-        } else if (hasEnded.orElse(false) || Remarks.isBalance(row, shape) || isBeside(row)) {
+        } else if (hasEnded.orElse(false)
+                || Remarks.isBalance(row, shape)
+                || (form.isBeside(row) && !decisions.neverWaits())) {
             account.skip(row, Kind.FOOTER);
         } else if (groupSums.contains(row.line())) {
             account.skip(row, Kind.SUBTOTAL);
@@ -130,22 +129,6 @@ final class BodyRows {
         } else {
             data(row);
         }
-    }
-
-    /** Whether a row of a sheet has cells only under no header. */
-    private boolean isBeside(Row row) {
-        if (!row.isOfSheet() || frame.header().isEmpty()) {
-            return false;
-        }
-        for (int field = 0; field < shape.width(); field++) {
-            if (!row.isBlank(field)
-                    && (field == 0
-                            || !frame.names().get(field).isEmpty()
-                            || shape.identifying().contains(field))) {
-                return false;
-            }
-        }
-        return !decisions.neverWaits();
     }
 
     private boolean isRepeatedHeader(Row row) throws UnreadableFileException {
@@ -198,7 +181,8 @@ final class BodyRows {
                         && shape.numbers(row).isEmpty()
                         && (Remarks.isMarked(row)
                                 || (!pending.isEmpty()
-                                        && Remarks.isMarked(pending.get(0).row()))));
+                                        && (Remarks.isMarked(pending.get(0).row())
+                                                || isNames(pending.get(0).row())))));
     }
 
     private boolean isNames(Row row) {
@@ -246,9 +230,18 @@ final class BodyRows {
     }
 
     /** Other names above further values may begin another table. One answer holds for the file. */
-    private boolean beginsSecondTable() throws UnreadableFileException {
+    private boolean beginsSecondTable(Row next) throws UnreadableFileException {
         Row names = pending.get(pending.size() - 1).row();
-        if (hasEnded.isEmpty() && pending.get(0).isApart() && isNames(names)) {
+        if (isNames(names) && (shape.fit(names).isWords() || next.filled() <= names.filled() + 1)) {
+            return endsAt(names);
+        }
+        Optional<Row> earlier =
+                FormRows.headerAmong(pending.stream().map(Loose::row).toList());
+        return earlier.isPresent() ? endsAt(earlier.get()) : hasEnded.orElse(false);
+    }
+
+    private boolean endsAt(Row names) throws UnreadableFileException {
+        if (hasEnded.isEmpty() && pending.get(0).isApart()) {
             Question question = new Question(
                     Question.Kind.SECOND_TABLE,
                     "",
@@ -266,7 +259,7 @@ final class BodyRows {
     }
 
     private void data(Row row) throws UnreadableFileException {
-        if (!pending.isEmpty() && beginsSecondTable()) {
+        if (!pending.isEmpty() && beginsSecondTable(row)) {
             settleAsFooter();
             account.skip(row, Kind.FOOTER);
             return;
@@ -342,6 +335,11 @@ final class BodyRows {
     }
 
     private Sorted finish() throws UnreadableFileException {
+        Optional<Row> names =
+                FormRows.headerAmong(pending.stream().map(Loose::row).toList());
+        if (names.isPresent() && pending.get(0).isApart() && !decisions.neverWaits() && !endsAt(names.get())) {
+            settleBeforeData();
+        }
         settleAsFooter();
         if (total.isPresent()) {
             account.skip(total.get(), Kind.TOTAL);

@@ -202,8 +202,9 @@ final class GuessedHeader {
         }
         List<String> named = names.stream().filter(name -> !name.isEmpty()).toList();
         boolean fillsGap = IntStream.range(0, upper.size())
-                .anyMatch(field ->
-                        names.get(field).isEmpty() && !upper.text(field).isEmpty());
+                .anyMatch(field -> names.get(field).isEmpty()
+                        && !upper.text(field).isEmpty()
+                        && !(upper.isOfSheet() && shape.kinds().get(field) == CellKind.EMPTY));
         boolean isComplete =
                 upper.filled() >= Math.max(3, shape.used()) && shape.fit(upper).good() == 0;
         return fillsGap

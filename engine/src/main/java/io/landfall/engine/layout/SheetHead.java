@@ -64,6 +64,7 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
         int header = -1;
         int data = 0;
         int gap = -1;
+        int least = rows.stream().anyMatch(row -> row.filled() > 2) ? 3 : 2;
         for (int at = 0; at < rows.size(); at++) {
             Row row = rows.get(at);
             gap = gap < 0 && at > 0 && row.line() > rows.get(at - 1).line() + 1 ? at : gap;
@@ -71,9 +72,9 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
                 continue;
             }
             if (row.texts().stream().anyMatch(text -> CellKind.of(text).isTyped())) {
-                data += header >= 0 && row.filled() > 2 && gap < 0 ? 1 : 0;
-            } else if (data < 2) {
-                header = row.filled() > 2 ? at : header;
+                data += header >= 0 && row.filled() >= least && gap < 0 ? 1 : 0;
+            } else if (data < (least == 2 ? 5 : 2)) {
+                header = row.filled() >= least ? at : header;
                 data = 0;
             } else if (gap >= 0 && !row.cells().equals(rows.get(header).cells())) {
                 return rows.subList(0, gap);

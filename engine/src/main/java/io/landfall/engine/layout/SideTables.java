@@ -23,8 +23,11 @@ final class SideTables {
      */
     static SheetHead settle(SheetHead head, IntPredicate isWanted, Decisions decisions) throws IOException {
         List<String> names = head.frame().names();
+        List<CellKind> kinds = head.frame().shape().kinds();
         List<Integer> named = IntStream.range(0, names.size())
-                .filter(field -> !names.get(field).isEmpty())
+                .filter(field -> !names.get(field).isEmpty()
+                        || (kinds.get(field) != CellKind.EMPTY
+                                && !head.frame().header().isEmpty()))
                 .boxed()
                 .toList();
         for (int i = 2; i + 1 < named.size(); i++) {
@@ -34,7 +37,8 @@ final class SideTables {
                 continue;
             }
             boolean wantsRight = IntStream.range(field, names.size()).anyMatch(isWanted);
-            if ((wantsRight && IntStream.range(0, field).anyMatch(isWanted))
+            if (lastLine(head, field, names.size()) == 0
+                    || (wantsRight && IntStream.range(0, field).anyMatch(isWanted))
                     || (lastLine(head, 0, field) == lastLine(head, field, names.size())
                             && !names.get(field).equals(names.get(named.get(0))))) {
                 continue;
@@ -81,7 +85,11 @@ final class SideTables {
                         .with(
                                 "names",
                                 Decisions.listed(fields.stream()
-                                        .map(head.frame().names()::get)
+                                        .map(field ->
+                                                head.frame().names().get(field).isEmpty()
+                                                        ? Sheet.letters(
+                                                                head.columns().get(field))
+                                                        : head.frame().names().get(field))
                                         .toList())),
                 List.of(
                         new Choice(Totals.LEAVE_OUT, Message.of("sheet.beside.leave-out")),

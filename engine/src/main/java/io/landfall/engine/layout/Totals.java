@@ -309,7 +309,8 @@ final class Totals {
             return Optional.empty();
         }
         if (rows == 0
-                && identified(leading.get(), shape, -1) < shape.identifying().size()) {
+                && (identified(leading.get(), shape, -1) < shape.identifying().size()
+                        || leading.get().filled() < shape.used())) {
             return Optional.empty();
         }
         long line = leading.get().line();

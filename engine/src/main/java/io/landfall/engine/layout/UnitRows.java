@@ -3,12 +3,15 @@ package io.landfall.engine.layout;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.record.Row;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Recognises the rows between header and data: units, a logger's kinds of processing, and the numbers of the columns. */
 final class UnitRows {
     private static final int MAX_ROWS = 3;
     private static final int MAX_UNIT_LENGTH = 16;
+    private static final Pattern COLUMN_NUMBER = Pattern.compile("[(\\[]?([1-9]\\d{0,4})[)\\]]?");
 
     /** Statistical forms give letters to the columns that name a row. */
     private static final List<String> LETTERS = List.of("А", "Б", "В", "Г");
@@ -66,9 +69,17 @@ final class UnitRows {
         int letters = (int) IntStream.range(0, Math.min(cells.size(), LETTERS.size()))
                 .takeWhile(field -> cells.get(field).equals(LETTERS.get(field)))
                 .count();
-        return cells.size() >= 3
-                && cells.size() - letters >= 2
-                && IntStream.range(letters, cells.size())
-                        .allMatch(field -> cells.get(field).equals(String.valueOf(field - letters + 1)));
+        // A long form keeps its numbers when it drops a column.
+        int maxStep = row.isOfSheet() && cells.size() > 4 ? 2 : 1;
+        int last = 0;
+        for (String cell : cells.subList(letters, cells.size())) {
+            Matcher digits = COLUMN_NUMBER.matcher(cell);
+            int number = digits.matches() ? Integer.parseInt(digits.group(1)) : 0;
+            if (number <= last || number > last + (last == 0 ? 1 : maxStep)) {
+                return false;
+            }
+            last = number;
+        }
+        return cells.size() >= 3 && cells.size() - letters >= 2;
     }
 }

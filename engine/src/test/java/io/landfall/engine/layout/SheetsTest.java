@@ -127,7 +127,14 @@ class SheetsTest {
                 .row(LocalDate.of(2025, 3, 1), "North", 3, 700.5, "", LocalDate.of(2025, 3, 8), "East")
                 .row(LocalDate.of(2025, 3, 2), "South", 4, 20.25);
 
-        for (WrittenBook book : List.of(below, beside)) {
+        WrittenBook narrow = month(new WrittenBook(), "A", 3)
+                .row()
+                .row("Rates:")
+                .row("Code", "Rate")
+                .row("USD", 90.5)
+                .row("EUR", 99);
+
+        for (WrittenBook book : List.of(below, beside, narrow)) {
             assertThat(Reading.question(ASK, book.xlsx()).kind()).isEqualTo(Question.Kind.SECOND_TABLE);
             assertThat(Reading.answered(ASK, book.xlsx(), 0).rows()).isEqualTo(MARCH);
         }
@@ -171,5 +178,36 @@ class SheetsTest {
             assertThat(read.rejected()).isZero();
             assertThat(read.notes()).contains("Hidden rows are read like the others: 9.");
         }
+    }
+
+    @Test
+    void theSpareRowsOfAFormAreNoneButASparseRowIsOne() throws IOException {
+        WrittenBook form = new WrittenBook()
+                .sheet("A")
+                .row("", "", "", "", "", "in thousands")
+                .row("No.", "Name", "Kind", "Weight")
+                .row("(1)", "(2)", "(3)", "(4)")
+                .row(1, "Tea", "leaf", 5)
+                .row(2, "Rice", "grain", 7)
+                .row(3, "Salt")
+                .row(4)
+                .row(5);
+
+        assertThat(Reading.of(Reading.draft(Reading.file("a.xlsx", form.xlsx())).contract(), form)
+                        .rows())
+                .containsExactly("1|Tea|leaf|5", "2|Rice|grain|7", "3|Salt||");
+    }
+
+    @Test
+    void aMonthWithOnlyItsTotalHasNoRows() throws IOException {
+        assertThat(Reading.of(
+                                ASK,
+                                twoMonths()
+                                        .sheet("Май")
+                                        .row("Day", "Shop", "Pieces", "Amount")
+                                        .row("Total", "", 0, 0))
+                        .trial()
+                        .rows())
+                .isEqualTo(4);
     }
 }
