@@ -203,6 +203,11 @@ public final class Container implements Closeable {
         return Optional.of(attachment).filter(type::isInstance).map(type::cast);
     }
 
+    /** The length of the file in bytes, as it arrived. */
+    public long length() {
+        return original.length();
+    }
+
     /** The limits for this file. */
     public ContentLimits limits() {
         return limits;

@@ -61,6 +61,7 @@ public final class BookBuilder {
     private boolean from1904;
     private boolean recalculates;
     private long allRows;
+    private long announced;
     private int merges;
 
     BookBuilder(CellStore store, ContentLimits limits, long fileBytes) {
@@ -136,6 +137,12 @@ public final class BookBuilder {
     /** The number of the current row; 0 before the first. */
     public int line() {
         return line;
+    }
+
+    /** Counts bytes against the limit of expansion, before repeated cells are expanded to them. */
+    public void announce(long bytes) throws UnreadableFileException {
+        announced += bytes;
+        limits.check(announced, fileBytes);
     }
 
     /** Begins a row. */
@@ -294,7 +301,7 @@ public final class BookBuilder {
         endRow();
         flush();
         sheet.merges.sort(Comparator.comparingInt(Sheet.Merge::top).thenComparingInt(Sheet.Merge::left));
-        allRows += Math.max(sheet.lines.length(), sheet.mergedAcross.length());
+        allRows += Math.max(1, Math.max(sheet.lines.length(), sheet.mergedAcross.length())) - 1;
         if (allRows > MAX_ALL_ROWS) {
             throw tooLarge(Message.of("sheet.limit.all-rows").with("max", MAX_ALL_ROWS));
         }

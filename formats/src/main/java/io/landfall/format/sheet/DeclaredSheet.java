@@ -9,11 +9,15 @@ import io.landfall.format.record.RecordReader;
 import io.landfall.format.record.UnexpectedColumns;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -23,12 +27,14 @@ final class DeclaredSheet {
 
     private final DatasetContract contract;
     private final Sheet sheet;
+    private final Set<String> sources;
     private final NavigableMap<Integer, String> names = new TreeMap<>();
     private final int[] fieldOfColumn = new int[BookBuilder.MAX_COLUMNS];
 
     private DeclaredSheet(DatasetContract contract, Sheet sheet) {
         this.contract = contract;
         this.sheet = sheet;
+        this.sources = contract.columns().stream().map(Column::source).collect(Collectors.toSet());
         Arrays.fill(fieldOfColumn, -1);
     }
 
@@ -57,7 +63,7 @@ final class DeclaredSheet {
         while (left > 0 && rows.next()) {
             SheetRow row = rows.cells();
             if (names.isEmpty()) {
-                row.values().forEach((column, at) -> names.put(column, renaming.apply(asStored(row.data, at))));
+                row.values().forEach((column, at) -> names.put(column, name(row.data, at, renaming)));
             }
             left -= row.hasValues() ? 1 : 0;
             body = rows.line() + 1L;
@@ -65,13 +71,35 @@ final class DeclaredSheet {
         return body;
     }
 
-    private String asStored(byte[] data, int at) {
+    /** A typed cell is named by the number that XLSX stores for it, unless the contract has its text. */
+    private String name(byte[] data, int at, UnaryOperator<String> renaming) {
         String text = StoredCell.text(data, at);
         CellType type = StoredCell.type(data, at);
-        if (type == CellType.DATE) {
-            return String.valueOf(NumberCell.serial(LocalDate.parse(text), sheet.from1904));
-        }
-        return type == CellType.CODE ? NumberStyle.numberOf(text) : text;
+        String written = renaming.apply(text);
+        return type != CellType.CODE && sources.contains(written) ? written : renaming.apply(asStored(type, text));
+    }
+
+    private String asStored(CellType type, String text) {
+        return switch (type) {
+            case CODE -> NumberStyle.numberOf(text);
+            case BOOLEAN -> text.equals("true") ? "1" : "0";
+            case DATE -> String.valueOf(serial(text));
+            case TIMESTAMP -> days(serial(text.substring(0, text.indexOf('T'))), text.substring(text.indexOf('T') + 1));
+            case TIME, DURATION -> days(0, text);
+            case UNKNOWN, TEXT, NUMBER, PERCENT, ERROR, FORMULA -> text;
+        };
+    }
+
+    private long serial(String day) {
+        return NumberCell.serial(LocalDate.parse(day), sheet.from1904);
+    }
+
+    private static String days(long whole, String clock) {
+        Duration time = Duration.parse(clock.replaceFirst("(.+):(.+):([^Z]+)Z?", "PT$1H$2M$3S"));
+        return new BigDecimal(whole + time.toMillis() / 86_400_000.0)
+                .round(new MathContext(15))
+                .stripTrailingZeros()
+                .toPlainString();
     }
 
     private void matchColumns() throws UnreadableFileException {
@@ -80,6 +108,9 @@ final class DeclaredSheet {
         for (int field = contract.columns().size() - 1; field >= 0; field--) {
             Column column = contract.columns().get(field);
             List<Integer> named = byName.getOrDefault(column.source(), List.of());
+            if (column.position() > fieldOfColumn.length) {
+                continue;
+            }
             if (column.position() > 0) {
                 fieldOfColumn[column.position() - 1] = field;
             } else if (named.size() > 1) {

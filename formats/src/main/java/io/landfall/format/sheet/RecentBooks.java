@@ -29,6 +29,10 @@ public final class RecentBooks {
     private static final int MIN_BYTES = 256 << 10;
     private static final int MAX_BOOKS = 4;
     private static final int SECONDS_KEPT = 60;
+
+    /** Merged ranges stay in memory. */
+    private static final int MAX_MERGES = 200_000;
+
     private static final Map<String, Book> BOOKS = new LinkedHashMap<>();
 
     /** A draft opens one file several times. */
@@ -58,9 +62,13 @@ public final class RecentBooks {
         try {
             String key = data.length() < MIN_BYTES ? "" : format.id() + hashOf(data) + container.limits();
             Optional<Book> recent = find(key);
-            Book book = recent.isPresent() ? recent.get() : decode(format, data, container.limits());
+            Book book = recent.isPresent() ? recent.get() : decode(format, data, container);
             container.attach(new Decoded(format.id(), entry, key, book));
-            if (!key.isEmpty()) {
+            if (!key.isEmpty()
+                    && book.sheets().stream()
+                                    .mapToInt(sheet -> sheet.merges.size())
+                                    .sum()
+                            <= MAX_MERGES) {
                 keep(key, book);
             }
             return book;
@@ -76,10 +84,11 @@ public final class RecentBooks {
         container.attached(Decoded.class).ifPresent(last -> drop(last.key()));
     }
 
-    private static Book decode(BookFormat format, Original data, ContentLimits limits) throws IOException {
+    private static Book decode(BookFormat format, Original data, Container container) throws IOException {
+        ContentLimits limits = container.limits();
         CellStore store = new CellStore();
         try {
-            BookBuilder builder = new BookBuilder(store, limits, data.length());
+            BookBuilder builder = new BookBuilder(store, limits, Math.min(data.length(), container.length()));
             format.decode(data, limits, builder);
             return builder.build();
         } catch (IOException | RuntimeException e) {

@@ -1,57 +1,39 @@
 package io.landfall.format.xlsx;
 
-import io.landfall.contract.message.Message;
-import io.landfall.format.record.CellType;
-import io.landfall.format.record.RecordLimits;
-import io.landfall.format.sheet.BookBuilder;
-import io.landfall.format.source.UnreadableFileException;
+import io.landfall.format.sheet.SharedTexts;
 import io.landfall.format.xml.XmlPartReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
+import java.util.regex.Pattern;
 
-/** The shared strings of a workbook, stored as UTF-8 in blocks to save memory. */
+/** Reads the shared strings of a workbook. */
 final class SharedStrings {
-    /** Limit of all strings together, against files that are made to exhaust memory. */
-    private static final long MAX_BYTES = 128L << 20;
-
-    private static final int MAX_COUNT = 8_000_000;
-    private static final int BLOCK = 1 << 20;
-    private static final int BITS = 20;
-    private static final int MASK = BLOCK - 1;
     private static final XmlScanner.Element ITEM = new XmlScanner.Element("si");
+    private static final Pattern HALF_CHARACTER = Pattern.compile("\\p{Cs}");
 
-    private final List<byte[]> blocks = new ArrayList<>();
-    private long[] places = new long[64];
-    private int count;
-    private int used = BLOCK;
-    private long bytes;
+    private SharedStrings() {}
 
     /** Reads a part with the general parser. */
-    static SharedStrings parse(XmlPartReader xml) throws IOException {
-        SharedStrings strings = new SharedStrings();
+    static SharedTexts parse(XmlPartReader xml) throws IOException {
+        SharedTexts strings = new SharedTexts();
         while (xml.next()) {
             if (xml.starts("si")) {
-                byte[] utf8 = text(xml, "si").getBytes(StandardCharsets.UTF_8);
-                strings.add(utf8, 0, utf8.length);
+                strings.add(text(xml, "si"));
             }
         }
         return strings;
     }
 
     /** Scans a part that is written as usual. */
-    static SharedStrings scan(InputStream part) throws IOException, UnusualXmlException {
-        SharedStrings strings = new SharedStrings();
+    static SharedTexts scan(InputStream part) throws IOException, UnusualXmlException {
+        SharedTexts strings = new SharedTexts();
         XmlScanner xml = new XmlScanner(part, "sst", "si");
         while (xml.hasItem()) {
             xml.runs(ITEM);
             strings.add(xml.value, xml.valueStart, xml.valueLength);
         }
         try (XmlPartReader rest = xml.rest()) {
-            UnusualXmlException.unless(parse(rest).count == 0);
+            UnusualXmlException.unless(parse(rest).count() == 0);
         }
         return strings;
     }
@@ -68,19 +50,14 @@ final class SharedStrings {
             if (xml.starts("rPh")) {
                 skip(xml, "rPh");
             } else if (xml.starts("t")) {
-                String run = xml.text(MASK).orElseThrow(SharedStrings::tooLong);
-                if (run.length() > MASK - text.length()) {
-                    throw tooLong();
+                String run = xml.text(SharedTexts.MAX_LENGTH).orElseThrow(SharedTexts::tooLong);
+                if (run.length() > SharedTexts.MAX_LENGTH - text.length()) {
+                    throw SharedTexts.tooLong();
                 }
                 text.append(run);
             }
         }
         return unescaped(text.toString());
-    }
-
-    private static UnreadableFileException tooLong() {
-        return new UnreadableFileException(
-                RecordLimits.TOO_LONG, Message.of("xlsx.long-text").with("max", MASK));
     }
 
     private static void skip(XmlPartReader xml, String element) throws IOException {
@@ -108,42 +85,6 @@ final class SharedStrings {
                 at = text.indexOf("_x", at + 1);
             }
         }
-        return plain.append(text, from, text.length()).toString();
-    }
-
-    private void add(byte[] utf8, int offset, int length) throws UnreadableFileException {
-        bytes += length;
-        if (length > MASK) {
-            throw tooLong();
-        }
-        if (count == MAX_COUNT || bytes > MAX_BYTES) {
-            throw new UnreadableFileException(
-                    RecordLimits.TOO_LONG,
-                    Message.of("xlsx.many-texts")
-                            .with("megabytes", MAX_BYTES >> 20)
-                            .with("max", MAX_COUNT));
-        }
-        if (blocks.isEmpty() || length > BLOCK - used) {
-            blocks.add(new byte[BLOCK]);
-            used = 0;
-        }
-        System.arraycopy(utf8, offset, blocks.get(blocks.size() - 1), used, length);
-        if (count == places.length) {
-            places = Arrays.copyOf(places, 2 * count);
-        }
-        places[count++] = (long) (blocks.size() - 1) << (2 * BITS) | (long) used << BITS | length;
-        used += length;
-    }
-
-    /** Makes the string with an index, from 0, the value of the current cell. */
-    void put(int index, BookBuilder book) throws IOException {
-        if (index < 0 || index >= count) {
-            throw new IOException("row " + book.line() + " names a shared text that isn't there");
-        }
-        long place = places[index];
-        int length = (int) (place & MASK);
-        if (length > 0) {
-            book.value(CellType.TEXT, blocks.get((int) (place >>> (2 * BITS))), (int) (place >>> BITS & MASK), length);
-        }
+        return HALF_CHARACTER.matcher(plain.append(text, from, text.length())).replaceAll("\uFFFD");
     }
 }

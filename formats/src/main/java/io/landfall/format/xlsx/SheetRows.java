@@ -2,6 +2,7 @@ package io.landfall.format.xlsx;
 
 import io.landfall.format.record.CellType;
 import io.landfall.format.sheet.BookBuilder;
+import io.landfall.format.sheet.SharedTexts;
 import io.landfall.format.xml.XmlPartReader;
 import java.io.IOException;
 import java.util.Optional;
@@ -13,11 +14,11 @@ final class SheetRows {
 
     private static final Pattern RANGE = Pattern.compile("([A-Z]+)(\\d+):([A-Z]+)(\\d+)");
 
-    private final SharedStrings strings;
+    private final SharedTexts strings;
     private final CellFormats formats;
     private final BookBuilder book;
 
-    SheetRows(SharedStrings strings, CellFormats formats, BookBuilder book) {
+    SheetRows(SharedTexts strings, CellFormats formats, BookBuilder book) {
         this.strings = strings;
         this.formats = formats;
         this.book = book;

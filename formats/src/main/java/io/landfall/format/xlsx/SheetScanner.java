@@ -2,6 +2,7 @@ package io.landfall.format.xlsx;
 
 import io.landfall.format.record.CellType;
 import io.landfall.format.sheet.BookBuilder;
+import io.landfall.format.sheet.SharedTexts;
 import io.landfall.format.xlsx.XmlScanner.Element;
 import io.landfall.format.xlsx.XmlScanner.Token;
 import io.landfall.format.xml.XmlPartReader;
@@ -41,12 +42,12 @@ final class SheetScanner {
             TYPES.stream().map(type -> Token.of(type + '"')).toArray(Token[]::new);
 
     private final XmlScanner xml;
-    private final SharedStrings strings;
+    private final SharedTexts strings;
     private final CellFormats formats;
     private final BookBuilder book;
     private final SheetRows general;
 
-    SheetScanner(InputStream part, SharedStrings strings, CellFormats formats, BookBuilder book)
+    SheetScanner(InputStream part, SharedTexts strings, CellFormats formats, BookBuilder book)
             throws IOException, UnusualXmlException {
         this.xml = new XmlScanner(part, "sheetData", "row");
         this.strings = strings;

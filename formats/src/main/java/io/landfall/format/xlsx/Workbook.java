@@ -17,6 +17,7 @@ final class Workbook {
     private static final String MAIN_PART = "/officeDocument";
     private static final String SHEET_PART = "/worksheet";
     private static final int MAX_SHEETS = BookBuilder.MAX_SHEETS;
+    private static final int MAX_NAME_LENGTH = 500;
 
     private final ZipParts parts;
     private final List<SheetPart> sheets = new ArrayList<>();
@@ -56,13 +57,18 @@ final class Workbook {
                     Relation relation = relations.get(xml.attribute("id").orElse(""));
                     if (relation != null && relation.type().endsWith(SHEET_PART) && sheets.size() <= MAX_SHEETS) {
                         sheets.add(new SheetPart(
-                                xml.attribute("name").orElse(""),
+                                name(xml, "name"),
                                 !xml.attribute("state").orElse("visible").equals("visible"),
                                 relation.target()));
                     }
                 }
             }
         }
+    }
+
+    private static String name(XmlPartReader xml, String attribute) {
+        String name = xml.attribute(attribute).orElse("");
+        return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
     }
 
     /** The relationships of a part, by id. */
@@ -80,10 +86,7 @@ final class Workbook {
                         && !xml.attribute("TargetMode").orElse("").equals("External")
                         && relations.size() < 2 * MAX_SHEETS) {
                     relations.put(
-                            xml.attribute("Id").orElse(""),
-                            new Relation(
-                                    xml.attribute("Type").orElse(""),
-                                    resolved(folder, xml.attribute("Target").orElse(""))));
+                            name(xml, "Id"), new Relation(name(xml, "Type"), resolved(folder, name(xml, "Target"))));
                 }
             }
         }

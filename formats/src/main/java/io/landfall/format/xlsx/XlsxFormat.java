@@ -6,6 +6,7 @@ import io.landfall.format.container.Container;
 import io.landfall.format.container.ZipParts;
 import io.landfall.format.sheet.BookBuilder;
 import io.landfall.format.sheet.BookFormat;
+import io.landfall.format.sheet.SharedTexts;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
@@ -37,7 +38,7 @@ public final class XlsxFormat implements BookFormat {
         ZipParts parts = new ZipParts(data, limits);
         Workbook workbook = new Workbook(parts, book);
         Optional<String> texts = workbook.part("sharedStrings");
-        SharedStrings strings = texts.isPresent() ? strings(parts, texts.get()) : new SharedStrings();
+        SharedTexts strings = texts.isPresent() ? strings(parts, texts.get()) : new SharedTexts();
         CellFormats formats = CellFormats.read(workbook);
         for (Workbook.SheetPart sheet : workbook.sheets()) {
             book.sheet(sheet.name(), sheet.hidden());
@@ -52,7 +53,7 @@ public final class XlsxFormat implements BookFormat {
         }
     }
 
-    private static SharedStrings strings(ZipParts parts, String part) throws IOException {
+    private static SharedTexts strings(ZipParts parts, String part) throws IOException {
         try (InputStream in = parts.open(part)) {
             return SharedStrings.scan(in);
         } catch (UnusualXmlException e) {
@@ -62,7 +63,7 @@ public final class XlsxFormat implements BookFormat {
         }
     }
 
-    private static void rows(ZipParts parts, String part, SharedStrings strings, CellFormats formats, BookBuilder book)
+    private static void rows(ZipParts parts, String part, SharedTexts strings, CellFormats formats, BookBuilder book)
             throws IOException {
         try (InputStream in = parts.open(part)) {
             new SheetScanner(in, strings, formats, book).scan();

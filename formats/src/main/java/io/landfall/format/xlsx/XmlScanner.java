@@ -20,6 +20,10 @@ final class XmlScanner {
 
     private static final int WINDOW = 256 << 10;
     private static final int PADDING = 32;
+
+    /** Starting the general parser for one text costs as much as letting it parse so many bytes. */
+    private static final int PARSER_COST = 1_024;
+
     private static final Element TEXT = new Element("t");
     private static final Token PRESERVED = Token.of("<t xml:space=\"preserve\">");
     private static final Map<String, String> ENTITIES =
@@ -44,6 +48,9 @@ final class XmlScanner {
     private int whole;
 
     private boolean hasUnderscore;
+
+    /** The bytes read, less the cost of the parsers that were started. */
+    private long saved = WINDOW;
 
     /** A fixed piece of markup, with its first eight bytes as a word. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -81,6 +88,7 @@ final class XmlScanner {
     private void fill() throws IOException {
         System.arraycopy(data, at, data, 0, filled - at);
         filled -= at;
+        saved += at;
         at = 0;
         filled += in.readNBytes(data, filled, WINDOW - filled);
         Arrays.fill(data, filled, filled + PADDING, (byte) 0);
@@ -237,7 +245,7 @@ final class XmlScanner {
         return Character.toString(code);
     }
 
-    /** Reads an element with runs of text. One with formatting goes to the general parser alone. */
+    /** Reads an element with runs of text. One with formatting goes to the general parser alone; many make the part unusual. */
     void runs(Element element) throws IOException, UnusualXmlException {
         int start = at;
         expect(element.start());
@@ -253,6 +261,8 @@ final class XmlScanner {
                 return;
             }
         }
+        saved -= PARSER_COST;
+        UnusualXmlException.unless(saved > 0);
         moveBehind(element.end());
         try (XmlPartReader xml = new XmlPartReader(new ByteArrayInputStream(data, start, at - start))) {
             set(SharedStrings.text(xml, element.name()));
