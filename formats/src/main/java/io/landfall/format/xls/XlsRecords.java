@@ -3,11 +3,14 @@ package io.landfall.format.xls;
 import io.landfall.contract.message.Message;
 import io.landfall.format.record.CellType;
 import io.landfall.format.sheet.BookBuilder;
+import io.landfall.format.sheet.BookFormat;
 import io.landfall.format.sheet.NumberStyle;
+import io.landfall.format.sheet.SharedTexts;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -20,30 +23,39 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.poi.EncryptedDocumentException;
 import org.apache.poi.hssf.record.BOFRecord;
-import org.apache.poi.hssf.record.BlankRecord;
 import org.apache.poi.hssf.record.BoolErrRecord;
 import org.apache.poi.hssf.record.BoundSheetRecord;
 import org.apache.poi.hssf.record.CellValueRecordInterface;
+import org.apache.poi.hssf.record.ContinueRecord;
 import org.apache.poi.hssf.record.DateWindow1904Record;
 import org.apache.poi.hssf.record.EOFRecord;
 import org.apache.poi.hssf.record.ExtendedFormatRecord;
+import org.apache.poi.hssf.record.FilePassRecord;
 import org.apache.poi.hssf.record.FormatRecord;
 import org.apache.poi.hssf.record.FormulaRecord;
 import org.apache.poi.hssf.record.LabelRecord;
 import org.apache.poi.hssf.record.LabelSSTRecord;
 import org.apache.poi.hssf.record.MergeCellsRecord;
+import org.apache.poi.hssf.record.MulRKRecord;
 import org.apache.poi.hssf.record.NumberRecord;
+import org.apache.poi.hssf.record.RKRecord;
 import org.apache.poi.hssf.record.RecalcIdRecord;
 import org.apache.poi.hssf.record.RecordBase;
-import org.apache.poi.hssf.record.RecordFactoryInputStream;
+import org.apache.poi.hssf.record.RecordFactory;
+import org.apache.poi.hssf.record.RecordInputStream;
 import org.apache.poi.hssf.record.RowRecord;
 import org.apache.poi.hssf.record.SSTRecord;
 import org.apache.poi.hssf.record.StringRecord;
+import org.apache.poi.hssf.record.common.UnicodeString;
+import org.apache.poi.poifs.crypt.Decryptor;
+import org.apache.poi.poifs.crypt.EncryptionInfo;
 import org.apache.poi.ss.formula.eval.ErrorEval;
 import org.apache.poi.ss.formula.ptg.AbstractFunctionPtg;
 import org.apache.poi.ss.formula.ptg.AreaPtg;
 import org.apache.poi.ss.formula.ptg.AttrPtg;
+import org.apache.poi.ss.formula.ptg.IntPtg;
 import org.apache.poi.ss.formula.ptg.Ptg;
 import org.apache.poi.ss.formula.ptg.StringPtg;
 import org.apache.poi.ss.util.CellRangeAddress;
@@ -52,6 +64,9 @@ import org.apache.poi.ss.util.CellRangeAddress;
 final class XlsRecords {
 
     private static final int BIFF8 = 0x600;
+
+    /** A label with runs of formatting, which POI does not know. */
+    private static final short RICH_LABEL = 0xD6;
 
     /** Some writers go column by column, so cells wait to be sorted. */
     private static final int MAX_WAITING = 300_000;
@@ -66,10 +81,11 @@ final class XlsRecords {
     private final NavigableMap<Long, Cell> waiting = new TreeMap<>();
     private final List<CellRangeAddress> merges = new ArrayList<>();
     private final BitSet hidden = new BitSet();
-    private SSTRecord strings = new SSTRecord();
+    private final SharedTexts strings = new SharedTexts();
     private long lastPlace = -1;
     private int depth;
     private boolean inSheet;
+    private boolean isEncrypted;
 
     /** Spreadsheet programs record their calculation engine. Libraries that calculate nothing store zeros or empty texts. */
     private boolean isCalculated;
@@ -82,20 +98,82 @@ final class XlsRecords {
     }
 
     void read(InputStream workbook) throws IOException {
-        RecordFactoryInputStream records = new RecordFactoryInputStream(workbook, false);
-        for (RecordBase next = records.nextRecord(); next != null; next = records.nextRecord()) {
-            if (next instanceof BOFRecord start) {
-                begin(start);
-            } else if (next instanceof EOFRecord) {
-                end();
-            } else if (depth == 1 && inSheet) {
-                ofSheet(next);
-            } else if (depth == 1) {
-                ofWorkbook(next);
+        RecordInputStream in = new RecordInputStream(workbook);
+        int offset = 0;
+        // The stream may be padded after the last sheet.
+        while (in.hasNextRecord() && (depth > 0 || !sheets.isEmpty() || in.getNextSid() == BOFRecord.sid)) {
+            in.nextRecord();
+            offset += Integer.BYTES + in.remaining();
+            if (in.getSid() == FilePassRecord.sid) {
+                in = decrypted(workbook, new FilePassRecord(in).getEncryptionInfo(), offset);
+            } else {
+                parse(in);
+                in.readRemainder();
             }
         }
         if (depth != 0 || !sheets.isEmpty()) {
             throw new EOFException();
+        }
+    }
+
+    /** A workbook that is only protected against changes is encrypted with a fixed password. */
+    private RecordInputStream decrypted(InputStream rest, EncryptionInfo encryption, int offset) throws IOException {
+        try {
+            if (isEncrypted || !encryption.getDecryptor().verifyPassword(Decryptor.DEFAULT_PASSWORD)) {
+                throw BookFormat.password();
+            }
+        } catch (GeneralSecurityException e) {
+            throw new EncryptedDocumentException(e);
+        }
+        isEncrypted = true;
+        return new RecordInputStream(rest, encryption, offset);
+    }
+
+    /** Parses only what cells need, so that drawings and names can neither fail a file nor fill the memory. */
+    private void parse(RecordInputStream in) throws IOException {
+        switch (in.getSid()) {
+            case BOFRecord.sid -> begin(new BOFRecord(in));
+            case EOFRecord.sid -> end();
+            case SSTRecord.sid -> readStrings(in);
+            case RecalcIdRecord.sid -> isCalculated = true;
+            case LabelRecord.sid, RICH_LABEL -> take(new LabelRecord(in));
+            case RKRecord.sid -> take(RecordFactory.convertToNumberRecord(new RKRecord(in)));
+            case MulRKRecord.sid -> {
+                for (NumberRecord number : RecordFactory.convertRKRecords(new MulRKRecord(in))) {
+                    take(number);
+                }
+            }
+            case BoundSheetRecord.sid,
+                    FormatRecord.sid,
+                    ExtendedFormatRecord.sid,
+                    DateWindow1904Record.sid,
+                    RowRecord.sid,
+                    MergeCellsRecord.sid,
+                    NumberRecord.sid,
+                    LabelSSTRecord.sid,
+                    BoolErrRecord.sid,
+                    FormulaRecord.sid,
+                    StringRecord.sid -> take(RecordFactory.createSingleRecord(in));
+            default -> { // skipped
+            }
+        }
+    }
+
+    /** POI's own record trusts the count, and takes a hundred bytes for each text. */
+    private void readStrings(RecordInputStream in) throws IOException {
+        in.readInt(); // the number of references
+        int count = in.readInt();
+        while (strings.count() < count
+                && (in.remaining() > 0 || (in.hasNextRecord() && in.getNextSid() == ContinueRecord.sid))) {
+            strings.add(new UnicodeString(in).getString());
+        }
+    }
+
+    private void take(RecordBase next) throws IOException {
+        if (depth == 1 && inSheet) {
+            ofSheet(next);
+        } else if (depth == 1) {
+            ofWorkbook(next);
         }
     }
 
@@ -131,10 +209,7 @@ final class XlsRecords {
     private void ofWorkbook(RecordBase next) {
         if (next instanceof BoundSheetRecord sheet && sheets.size() <= BookBuilder.MAX_SHEETS) {
             sheets.add(sheet);
-        } else if (next instanceof RecalcIdRecord) {
-            isCalculated = true;
-        } else if (next instanceof SSTRecord shared) {
-            strings = shared;
+
         } else if (next instanceof FormatRecord format) {
             formats.put(format.getIndexCode(), NumberStyle.ofCode(format.getFormatString()));
         } else if (next instanceof ExtendedFormatRecord style && formatOfStyle.size() < MAX_STYLES) {
@@ -145,7 +220,7 @@ final class XlsRecords {
     }
 
     private void ofSheet(RecordBase next) throws IOException {
-        if (next instanceof CellValueRecordInterface cell && !(next instanceof BlankRecord)) {
+        if (next instanceof CellValueRecordInterface cell) {
             passCells(MAX_WAITING);
             lastPlace = ((long) cell.getRow() << Short.SIZE) + cell.getColumn();
             waiting.put(lastPlace, new Cell(cell, ""));
@@ -172,7 +247,7 @@ final class XlsRecords {
             if (value instanceof NumberRecord number) {
                 number(number.getValue(), value);
             } else if (value instanceof LabelSSTRecord label) {
-                book.value(CellType.TEXT, strings.getString(label.getSSTIndex()).getString());
+                strings.put(label.getSSTIndex(), book);
             } else if (value instanceof LabelRecord label) {
                 book.value(CellType.TEXT, label.getValue());
             } else if (value instanceof BoolErrRecord error && error.isError()) {
@@ -218,12 +293,15 @@ final class XlsRecords {
 
     private static boolean isSum(FormulaRecord formula) {
         Ptg[] tokens = formula.getParsedExpression();
-        return tokens.length == 2
-                && tokens[0] instanceof AreaPtg range
+        boolean isSubtotal = tokens.length == 3 && tokens[0] instanceof IntPtg kind && kind.getValue() % 100 == 9;
+        int at = isSubtotal ? 1 : 0;
+        return tokens.length == at + 2
+                && tokens[at] instanceof AreaPtg range
                 && range.getFirstColumn() == formula.getColumn()
+                && range.getLastColumn() == formula.getColumn()
                 && range.getLastRow() < formula.getRow()
                 && ((tokens[1] instanceof AttrPtg special && special.isSum())
-                        || (tokens[1] instanceof AbstractFunctionPtg function
-                                && function.getName().equals("SUM")));
+                        || (tokens[at + 1] instanceof AbstractFunctionPtg function
+                                && function.getName().equals(isSubtotal ? "SUBTOTAL" : "SUM")));
     }
 }
