@@ -8,6 +8,7 @@ import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.xml.XmlPartReader;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,15 +79,17 @@ final class OdsSheets {
             Cells cells = cells(column);
             if (!isCovered && !(cells.value().isEmpty() && cells.formula().isEmpty())) {
                 row.add(cells);
-                characters += cells.value().length()
-                        + (long) cells.formula().length()
-                        + cells.type().length();
+                characters += cells.count()
+                        * (cells.value().length()
+                                + (long) cells.formula().length()
+                                + cells.type().length());
             }
             if (row.size() > BookBuilder.MAX_COLUMNS || characters > RecordLimits.VALUE) {
                 throw new UnreadableFileException(RecordLimits.TOO_LONG, RecordLimits.recordTooLong());
             }
             column = Math.min(column + cells.count(), BookBuilder.MAX_COLUMNS);
         }
+        book.announce(characters * Math.min(count, BookBuilder.MAX_ROWS));
         for (int i = 0; i < count && !row.isEmpty(); i++) {
             book.row(line + i, hidden);
             for (Cells cells : row) {
@@ -106,13 +109,14 @@ final class OdsSheets {
                 .map(styles::of)
                 .or(() -> Optional.ofNullable(columnStyles.floorEntry(column)).map(Map.Entry::getValue))
                 .orElse(NumberStyle.PLAIN);
-        String shown = paragraphs();
+        Optional<String> paragraphs = paragraphs();
+        String shown = paragraphs.orElse("");
         String stored = switch (type) {
             case "float", "currency", "percentage" -> attributes.getOrDefault("value", "");
             default -> attributes.getOrDefault(type + "-value", "");
         };
         String formula = attributes.getOrDefault("formula", "");
-        boolean isEmptyResult = type.isEmpty() && formula.contains("\"\"");
+        boolean isEmptyResult = type.isEmpty() && (paragraphs.isPresent() || formula.contains("\"\""));
         return new Cells(
                 column,
                 count,
@@ -125,25 +129,27 @@ final class OdsSheets {
     }
 
     /** The text of a cell, without its comments and drawings. */
-    private String paragraphs() throws IOException {
+    private Optional<String> paragraphs() throws IOException {
         StringBuilder text = new StringBuilder();
         String between = "";
         while (xml.next() && xml.isStart()) {
-            if (xml.starts("p")) {
+            if (xml.starts("p") || xml.starts("h")) {
                 paragraph(text.append(between));
                 between = "\n";
             } else {
                 xml.text(0);
             }
         }
-        return text.toString();
+        return between.isEmpty() ? Optional.empty() : Optional.of(text.toString());
     }
 
     private void paragraph(StringBuilder text) throws IOException {
         int depth = xml.depth();
         while (xml.depth() >= depth) {
             xml.next(text, BookBuilder.MAX_CELL);
-            if (xml.starts("s")) {
+            if (xml.starts("annotation")) {
+                xml.text(0);
+            } else if (xml.starts("s")) {
                 text.append(" ".repeat(Math.min(BookBuilder.MAX_CELL + 1, xml.count("c", 1))));
             } else if (xml.starts("tab") || xml.starts("line-break")) {
                 text.append(xml.starts("tab") ? '\t' : '\n');
@@ -169,18 +175,23 @@ final class OdsSheets {
         }
     }
 
+    private void time(String value, NumberStyle style) throws IOException {
+        try {
+            double days = Duration.parse(value).plusNanos(500_000).toMillis() / MILLIS_OF_DAY;
+            book.number(
+                    Double.toString(days),
+                    NumberStyle.of(days >= 1 || style.type() == CellType.DURATION ? CellType.DURATION : CellType.TIME));
+        } catch (DateTimeParseException e) {
+            book.value(CellType.TEXT, value); // validation rejects it
+        }
+    }
+
     private void value(String type, String value, NumberStyle style) throws IOException {
         switch (type) {
             case "float", "currency" -> book.number(value, style);
             case "percentage" -> book.number(value, NumberStyle.of(CellType.PERCENT));
             case "date" -> book.date(value.replaceFirst("T00:00:00(\\.0+)?$", ""));
-            case "time" -> {
-                double days = Duration.parse(value).plusNanos(500_000).toMillis() / MILLIS_OF_DAY;
-                book.number(
-                        Double.toString(days),
-                        NumberStyle.of(
-                                days >= 1 || style.type() == CellType.DURATION ? CellType.DURATION : CellType.TIME));
-            }
+            case "time" -> time(value, style);
             case "boolean" ->
                 book.value(CellType.BOOLEAN, String.valueOf(value.equalsIgnoreCase("true") || value.equals("1")));
             case "error" -> book.value(CellType.ERROR, value);

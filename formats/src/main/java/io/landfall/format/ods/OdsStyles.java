@@ -30,7 +30,11 @@ final class OdsStyles {
             current = name(xml, "name");
         }
         if (xml.starts("style")) {
-            formatOfStyle.put(current, name(xml, "data-style-name"));
+            String own = name(xml, "data-style-name");
+            formatOfStyle.put(
+                    current, own.isEmpty() ? formatOfStyle.getOrDefault(name(xml, "parent-style-name"), "") : own);
+        } else if (xml.starts("embedded-text")) {
+            embed(xml.count("position", 0), xml.text(MAX_DIGITS).orElse(""));
         } else if (xml.starts("table-properties") && name(xml, "display").equals("false")) {
             hidden.add(current);
         } else if (xml.starts("time-style") && name(xml, "truncate-on-overflow").equals("false")) {
@@ -38,6 +42,18 @@ final class OdsStyles {
         } else if (xml.starts("number") && xml.count("decimal-places", 0) == 0) {
             formats.put(
                     current, NumberStyle.ofCode("0".repeat(Math.min(MAX_DIGITS, xml.count("min-integer-digits", 1)))));
+        }
+    }
+
+    /** Puts a sign into the mask of a code, before its last so many digits. */
+    private void embed(int digits, String sign) {
+        String mask = formats.getOrDefault(current, NumberStyle.PLAIN).mask();
+        int at = mask.length();
+        for (int i = 0; i < digits && at > 0; i++) {
+            at = mask.lastIndexOf('0', at - 1);
+        }
+        if (at > 0) {
+            formats.put(current, NumberStyle.ofCode(mask.substring(0, at) + '"' + sign + '"' + mask.substring(at)));
         }
     }
 

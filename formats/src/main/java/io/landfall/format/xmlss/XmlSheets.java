@@ -7,8 +7,12 @@ import io.landfall.format.xml.XmlPartReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** Reads the sheets of an XML spreadsheet. Empty rows and cells are left out, and the next one has an index. */
 final class XmlSheets {
@@ -19,6 +23,9 @@ final class XmlSheets {
     private final XmlPartReader xml;
     private final BookBuilder book;
     private final Map<String, NumberStyle> styles = new HashMap<>();
+    private final NavigableMap<Integer, NumberStyle> columnStyles = new TreeMap<>();
+    private NumberStyle tableStyle = NumberStyle.PLAIN;
+    private Optional<NumberStyle> rowStyle = Optional.empty();
     private String style = "";
     private int nextLine;
     private int nextColumn;
@@ -31,8 +38,9 @@ final class XmlSheets {
     void read() throws IOException {
         boolean inTable = false;
         while (xml.next()) {
-            if (xml.starts("Style")) {
+            if (xml.starts("Style") && styles.size() < MAX_STYLES) {
                 style = xml.attribute("ID").filter(id -> id.length() < 200).orElse("");
+                style("Parent").ifPresent(parent -> styles.put(style, parent));
             } else if (xml.starts("NumberFormat") && styles.size() < MAX_STYLES) {
                 styles.put(style, format(xml.attribute("Format").orElse("")));
             } else if (xml.starts("Date1904")) {
@@ -44,14 +52,32 @@ final class XmlSheets {
                 book.hideSheet();
             } else if (xml.name().equals("Table")) {
                 inTable = xml.isStart();
+                tableStyle = inTable ? style("StyleID").orElse(NumberStyle.PLAIN) : NumberStyle.PLAIN;
+                columnStyles.clear();
+                nextColumn = 1;
+            } else if (inTable && xml.starts("Column")) {
+                columns();
             } else if (inTable && xml.starts("Row")) {
                 book.row(xml.count("Index", nextLine), xml.flag("Hidden"));
                 nextLine = book.line() + 1 + xml.count("Span", 0);
+                rowStyle = style("StyleID");
                 nextColumn = 1;
             } else if (inTable && xml.starts("Cell")) {
                 cell();
             }
         }
+    }
+
+    private Optional<NumberStyle> style(String attribute) {
+        return xml.attribute(attribute).map(id -> styles.getOrDefault(id, NumberStyle.PLAIN));
+    }
+
+    /** Excel omits the style of a cell if it is that of its row or column. */
+    private void columns() throws IOException {
+        int first = Math.min(xml.count("Index", nextColumn), BookBuilder.MAX_COLUMNS);
+        nextColumn = Math.min(first + xml.count("Span", 0), BookBuilder.MAX_COLUMNS) + 1;
+        columnStyles.put(first, style("StyleID").orElse(tableStyle));
+        columnStyles.put(nextColumn, tableStyle);
     }
 
     /** Formats also have names, such as "Standard", whose letters mean nothing. */
@@ -68,7 +94,11 @@ final class XmlSheets {
     private void cell() throws IOException {
         int column = xml.count("Index", nextColumn) - 1;
         int last = column + xml.count("MergeAcross", 0);
-        NumberStyle shown = styles.getOrDefault(xml.attribute("StyleID").orElse(""), NumberStyle.PLAIN);
+        NumberStyle shown = style("StyleID")
+                .or(() -> rowStyle)
+                .or(() ->
+                        Optional.ofNullable(columnStyles.floorEntry(column + 1)).map(Map.Entry::getValue))
+                .orElse(tableStyle);
         book.cell(column);
         book.merge(book.line(), book.line() + xml.count("MergeDown", 0), column, last);
         nextColumn = last + 2;
@@ -93,6 +123,9 @@ final class XmlSheets {
         for (int depth = xml.depth(); xml.depth() >= depth; ) {
             xml.next(text, BookBuilder.MAX_CELL);
         }
+        if (text.length() > BookBuilder.MAX_CELL) {
+            throw book.longCell();
+        }
         String value = text.toString().strip();
         if (value.isEmpty() && !type.equals("String")) {
             book.noValue();
@@ -100,7 +133,13 @@ final class XmlSheets {
         }
         switch (type) {
             case "Number" -> book.number(value, shown);
-            case "DateTime" -> time(value, shown);
+            case "DateTime" -> {
+                try {
+                    time(value, shown);
+                } catch (DateTimeParseException e) {
+                    book.value(CellType.TEXT, value); // validation rejects it
+                }
+            }
             case "Boolean" ->
                 book.value(CellType.BOOLEAN, String.valueOf(value.equals("1") || value.equalsIgnoreCase("true")));
             case "Error" -> book.value(CellType.ERROR, value);

@@ -3,12 +3,12 @@ package io.landfall.format.xmlss;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.message.Message;
 import io.landfall.format.container.Container;
-import io.landfall.format.record.Format;
 import io.landfall.format.sheet.BookBuilder;
 import io.landfall.format.sheet.BookFormat;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.SourceChannel;
+import io.landfall.format.xml.Markup;
 import io.landfall.format.xml.XmlFormat;
 import io.landfall.format.xml.XmlPartReader;
 import java.io.IOException;
@@ -24,12 +24,11 @@ public final class XmlSpreadsheetFormat implements BookFormat {
 
     @Override
     public boolean recognises(Container.Document document, String head) {
-        String text = Format.printableFrom("<", head);
-        return text.startsWith("<")
-                && (text.contains("progid=\"Excel.Sheet\"")
-                        || (text.contains("Workbook")
-                                && text.contains("urn:schemas-microsoft-com:office:spreadsheet")
-                                && !text.contains("<html")));
+        String text = Markup.of(head);
+        return text.contains("progid=\"excel.sheet\"")
+                || (text.contains("workbook")
+                        && text.contains("urn:schemas-microsoft-com:office:spreadsheet")
+                        && !text.contains("<html"));
     }
 
     @Override
