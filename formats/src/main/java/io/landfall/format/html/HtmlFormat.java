@@ -5,7 +5,6 @@ import io.landfall.contract.dataset.CsvDialect.Trailer;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.message.Message;
 import io.landfall.format.container.Container;
-import io.landfall.format.record.Format;
 import io.landfall.format.sheet.BookBuilder;
 import io.landfall.format.sheet.BookFormat;
 import io.landfall.format.source.ContentLimits;
@@ -13,6 +12,7 @@ import io.landfall.format.source.Original;
 import io.landfall.format.source.SourceChannel;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.text.TextCharset;
+import io.landfall.format.xml.Markup;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +21,6 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,7 +33,9 @@ public final class HtmlFormat implements BookFormat {
 
     private static final int MAX_MEGABYTES = 256;
     private static final Pattern START = Pattern.compile(
-            "(<\\?xml[^>]*>)?(<!--.*?-->)*+<(!doctypehtml|html|head>|body|meta(http|char|name|content)|style|(table|div|p>|h\\d|title|center|font|br?>).*<(tr|td|th|col(group|width)))");
+            "(?s)(?:<\\?xml[^>]*>|<!--.*?-->|\\s)*+<(!doctype\\s+html|html[\\s>]|meta\\s+(http|char|name|content)"
+                    + "|(head|body|style|link|script)[\\s>].*([{]|<(meta|link|table|div)[\\s>])"
+                    + "|(head|body|table|div|span|p|h\\d|title|center|font|br?)[\\s/>].*<(tr|td|th|colgroup|col\\s+(width|style|span))[\\s>=])");
     private static final Pattern CHARSET =
             Pattern.compile("(?i)<(?:meta|\\?xml)[^<>]*(?:charset|encoding)\\s*=\\s*[\"']?(\\p{Alnum}[\\w-]*)");
     private static final int HEAD = 4_096;
@@ -46,8 +47,7 @@ public final class HtmlFormat implements BookFormat {
 
     @Override
     public boolean recognises(Container.Document document, String head) {
-        return START.matcher(Format.printableFrom("<", head).toLowerCase(Locale.ROOT))
-                .lookingAt();
+        return START.matcher(Markup.of(head)).lookingAt();
     }
 
     @Override
@@ -67,19 +67,19 @@ public final class HtmlFormat implements BookFormat {
         }
         book.sheet("", false);
         HtmlRows rows = new HtmlRows(book);
+        PageSize size = new PageSize();
         Charset charset = Charset.forName(charset(data));
         try (PageText text = new PageText(new InputStreamReader(SourceChannel.stream(data), charset.newDecoder()));
                 StreamParser page = new StreamParser(Parser.htmlParser()).parse(text, "")) {
             for (Iterator<Element> complete = page.iterator(); complete.hasNext(); ) {
                 Element element = complete.next();
-                if (element.nameIs("tr")) {
-                    rows.take(element);
+                size.check(element, page.document(), text.characters());
+                if (element.nameIs("tr") && rows.take(element)) {
                     text.released();
-                } else if (element.nameIs("table")) {
-                    rows.endTable();
                 }
             }
             text.checkEnd();
+            rows.endSpans();
         }
         if (book.line() == 0) {
             throw new UnreadableFileException("no-table", Message.of("sheet.page-without-table"));
@@ -91,9 +91,18 @@ public final class HtmlFormat implements BookFormat {
             in.mark(HEAD);
             Matcher declared = CHARSET.matcher(new String(in.readNBytes(HEAD), StandardCharsets.ISO_8859_1));
             in.reset();
-            return declared.find() && Charset.isSupported(declared.group(1))
-                    ? TextCharset.candidates(declared.group(1), in, List.of()).get(0)
-                    : TextCharset.find(CsvDialect.FIND_CHARSET, in, List.of());
+            if (declared.find() && Charset.isSupported(declared.group(1))) {
+                // Browsers read Latin-1 as windows-1252, and pages rely on that.
+                boolean isLatin = Charset.forName(declared.group(1)).equals(StandardCharsets.ISO_8859_1);
+                List<String> possible =
+                        TextCharset.candidates(isLatin ? "windows-1252" : declared.group(1), in, List.of());
+                if (possible.size() == 1) {
+                    return possible.get(0);
+                }
+            }
+        }
+        try (InputStream in = SourceChannel.stream(data)) {
+            return TextCharset.find(CsvDialect.FIND_CHARSET, in, List.of());
         }
     }
 }

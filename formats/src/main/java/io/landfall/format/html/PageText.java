@@ -18,11 +18,13 @@ final class PageText extends FilterReader {
 
     private static final long TABLE_END = tag("</table");
     private static final long PAGE_END = tag("</body>");
-    private static final long CELL = tag("<td");
+    private static final long DOCUMENT_END = tag("</html>");
+    private static final long TABLE = tag("<table");
 
     private long held;
     private long last;
-    private boolean inTable;
+    private long characters;
+    private int openTables;
 
     PageText(Reader in) {
         super(in);
@@ -37,13 +39,24 @@ final class PageText extends FilterReader {
         int count = super.read(target, offset, length);
         for (int i = offset; i < offset + count; i++) {
             last = ((last << Byte.SIZE) | Math.min(target[i] | ' ', 0xFF)) & (-1L >>> Byte.SIZE);
-            inTable = (last & 0xFFFFFF) == CELL || (inTable && last != TABLE_END && last != PAGE_END);
+            if ((last & 0xFFFF_FFFF_FFFFL) == TABLE) {
+                openTables++;
+            } else if (last == TABLE_END && openTables > 0) {
+                openTables--;
+            } else if (last == PAGE_END || last == DOCUMENT_END) {
+                openTables = 0;
+            }
         }
         held += count;
+        characters += count;
         if (held > (long) MAX_MEGABYTES << 20) {
             throw BookBuilder.tooLarge(Message.of("sheet.limit.page").with("max", MAX_MEGABYTES));
         }
         return count;
+    }
+
+    long characters() {
+        return characters;
     }
 
     /** Says that the parser has dropped a row. */
@@ -52,7 +65,7 @@ final class PageText extends FilterReader {
     }
 
     void checkEnd() throws EOFException {
-        if (inTable) {
+        if (openTables > 0) {
             throw new EOFException();
         }
     }

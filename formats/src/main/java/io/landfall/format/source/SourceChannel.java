@@ -117,8 +117,12 @@ public final class SourceChannel implements SeekableByteChannel {
     }
 
     @Override
-    public void close() throws IOException {
-        source.close();
+    public void close() throws SourceException {
+        try {
+            source.close();
+        } catch (IOException e) {
+            throw new SourceException(e);
+        }
     }
 
     @Override

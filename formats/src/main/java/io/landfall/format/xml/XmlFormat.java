@@ -8,8 +8,11 @@ import io.landfall.format.container.Container;
 import io.landfall.format.record.Format;
 import io.landfall.format.record.RecordReader;
 import io.landfall.format.source.DecoderFailures;
+import io.landfall.format.source.SourceChannel;
 import io.landfall.format.source.SourceStream;
+import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -18,10 +21,10 @@ import java.util.regex.Pattern;
 /** An XML document in which one element repeats: it is the row, and its attributes and children are the columns. */
 public final class XmlFormat implements Format {
 
-    /** Headers of delimited text may be in angle brackets too, such as {@code <DATE>}. */
-    private static final Pattern START = Pattern.compile("<(\\?xml|!--|!DOCTYPE|[^<>]*=[\"']|[^<>]*><.*(</|/>|=\"))");
-
-    private static final Pattern ROOT = Pattern.compile("\\W*(?:<[?!][^>]*>\\s*)*+<([\\w:.-]+)[\\s>]");
+    private static final Pattern START =
+            Pattern.compile("(?s)<(\\?xml|!--|!doctype|[^<>]*\\sxmlns|[^<>]*>\\s*<.*(</|/>|=[\"']))");
+    private static final Pattern ROOT =
+            Pattern.compile("(?s)[^<\\w]*+(?:<!--.*?-->|<(?:\\?|!D)[^>]*>|\\s)*+<([\\w:.-]+)[\\s>]");
     private static final int EDGE = 4_096;
 
     @Override
@@ -31,7 +34,7 @@ public final class XmlFormat implements Format {
 
     @Override
     public boolean recognises(Container.Document document, String head) {
-        return START.matcher(Format.printableFrom("<", head)).lookingAt();
+        return START.matcher(Markup.of(head)).lookingAt();
     }
 
     @Override
@@ -66,11 +69,15 @@ public final class XmlFormat implements Format {
     }
 
     static XmlPartReader reader(Container container, int entry) throws IOException {
+        InputStream in;
         try {
-            return XmlPartReader.ofDocument(new SourceStream(container.open(entry)));
-        } catch (RuntimeException e) {
-            throw classified(e);
+            in = container.open(entry);
+        } catch (UnreadableFileException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new SourceChannel.SourceException(e);
         }
+        return XmlPartReader.ofDocument(new SourceStream(in));
     }
 
     static IOException classified(Throwable failure) {

@@ -12,6 +12,7 @@ import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -34,12 +35,14 @@ public final class XmlPartReader implements Closeable {
     private static final int MAX_NAMES = 2_000;
     private static final int PROLOG_BYTES = 2_048;
     private static final Pattern ENCODING = Pattern.compile("<\\?xml[^>]*encoding\\s*=\\s*[\"']([\\w-]+)");
-    private static final Pattern EXTERNAL_TYPE = Pattern.compile("<!DOCTYPE[^\\[<>]*>");
+    private static final Pattern PROLOG =
+            Pattern.compile("(?s)(\\s*+)((?:<\\?.*?\\?>|<!--.*?-->|\\s)*+)(<!DOCTYPE[^\\[<>]*>|)");
     private static final char MARK = '\uFEFF';
 
-    private final InputStream in;
+    private final XmlSizeGuard in;
     private final XMLStreamReader reader;
-    private final Set<String> names = new HashSet<>();
+    private final Map<String, Set<String>> namesByPrefix = new HashMap<>();
+    private int names;
     private int depth;
 
     /** Opens a part. Closing it closes the stream. */
@@ -48,15 +51,18 @@ public final class XmlPartReader implements Closeable {
     }
 
     private XmlPartReader(InputStream in, Charset charset) throws IOException {
-        this.in = in;
+        this.in = new XmlSizeGuard(in);
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, true);
         factory.setProperty(XMLInputFactory.IS_COALESCING, false);
+        // These limits count each &amp; too, and there are no other entities.
+        factory.setProperty("jdk.xml.totalEntitySizeLimit", "0");
+        factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", "0");
         factory.setXMLResolver((publicId, systemId, base, name) -> InputStream.nullInputStream());
         try {
-            this.reader = factory.createXMLStreamReader(text(new XmlSizeGuard(in), charset));
+            this.reader = factory.createXMLStreamReader(text(this.in, charset));
         } catch (IOException e) {
             in.close();
             throw e;
@@ -66,16 +72,22 @@ public final class XmlPartReader implements Closeable {
         }
     }
 
-    /** Opens a file of its own, in the charset that it declares. A document type that only names a DTD is passed over. */
+    /** Opens a file of its own, in the charset of its mark or declaration. A document type that only names a DTD is passed over. */
     public static XmlPartReader ofDocument(InputStream file) throws IOException {
         try {
-            InputStream in = TextCharset.json(file);
-            String head = new String(in.readNBytes(PROLOG_BYTES), StandardCharsets.ISO_8859_1).stripLeading();
-            Matcher declared = ENCODING.matcher(head);
-            byte[] prolog = EXTERNAL_TYPE.matcher(head).replaceFirst("").getBytes(StandardCharsets.ISO_8859_1);
+            byte[] mark = file.readNBytes(3);
+            boolean isMarked =
+                    TextCharset.hasMarkOfUtf8(mark, mark.length) || TextCharset.hasMarkOfUtf16(mark, mark.length);
+            InputStream in = TextCharset.json(new SequenceInputStream(new ByteArrayInputStream(mark), file));
+            String head = new String(in.readNBytes(PROLOG_BYTES), StandardCharsets.ISO_8859_1);
+            Matcher declared = ENCODING.matcher(head.stripLeading());
+            // Line breaks stay, so that lines keep their numbers.
+            byte[] prolog = PROLOG.matcher(head)
+                    .replaceFirst(found -> "$2$1" + found.group(3).replaceAll("[^\r\n]", ""))
+                    .getBytes(StandardCharsets.ISO_8859_1);
             return new XmlPartReader(
                     new SequenceInputStream(new ByteArrayInputStream(prolog), in),
-                    declared.lookingAt() && !TextCharset.isUtf16(declared.group(1))
+                    !isMarked && declared.lookingAt() && !TextCharset.isUtf16(declared.group(1))
                             ? Charset.forName(declared.group(1))
                             : StandardCharsets.UTF_8);
         } catch (IOException | RuntimeException e) {
@@ -176,16 +188,16 @@ public final class XmlPartReader implements Closeable {
                 return XMLStreamConstants.END_DOCUMENT;
             }
             int event = reader.next();
+            in.released();
             if (event == XMLStreamConstants.START_ELEMENT) {
                 depth++;
-                learn(reader.getLocalName());
-                for (int i = 0; i < reader.getAttributeCount(); i++) {
-                    learn(reader.getAttributeLocalName(i));
-                }
+                learnTag();
+            } else if (event == XMLStreamConstants.PROCESSING_INSTRUCTION) {
+                learn("", reader.getPITarget());
             } else if (event == XMLStreamConstants.END_ELEMENT) {
                 depth--;
             }
-            if (depth > MAX_DEPTH || names.size() > MAX_NAMES) {
+            if (depth > MAX_DEPTH || names > MAX_NAMES) {
                 throw new IOException("its XML has more than " + MAX_DEPTH + " levels or " + MAX_NAMES + " names");
             }
             return event;
@@ -194,8 +206,19 @@ public final class XmlPartReader implements Closeable {
         }
     }
 
-    private void learn(String name) {
-        names.add(name);
+    private void learnTag() {
+        learn(reader.getPrefix(), reader.getLocalName());
+        for (int i = 0; i < reader.getAttributeCount(); i++) {
+            learn(reader.getAttributePrefix(i), reader.getAttributeLocalName(i));
+        }
+        for (int i = 0; i < reader.getNamespaceCount(); i++) {
+            learn(reader.getNamespacePrefix(i), reader.getNamespaceURI(i));
+        }
+    }
+
+    /** The parser keeps every name that it has seen. */
+    private void learn(String prefix, String name) {
+        names += namesByPrefix.computeIfAbsent(prefix, any -> new HashSet<>()).add(name) ? 1 : 0;
     }
 
     /** Whether the current tag opens an element. */

@@ -34,6 +34,7 @@ final class XmlRecords implements RecordReader {
     private final RecordBuilder record;
     private final Deque<String> open = new ArrayDeque<>(List.of(""));
     private final Map<String, List<String>> values = new LinkedHashMap<>();
+    private final StringBuilder text = new StringBuilder();
     private long characters;
     private int count;
     private boolean hasPlace;
@@ -109,6 +110,7 @@ final class XmlRecords implements RecordReader {
     private void emit(RecordSink sink) throws IOException {
         int line = xml.line();
         values.clear();
+        text.setLength(0);
         characters = 0;
         count = 0;
         element("");
@@ -140,21 +142,27 @@ final class XmlRecords implements RecordReader {
         }
         attributes.forEach((name, value) -> add(below(path, name), value));
         boolean isLeaf = attributes.isEmpty() && !path.isEmpty();
-        StringBuilder text = new StringBuilder();
-        while (nextChild(text)) {
+        int start = text.length();
+        boolean hasText = nextTag();
+        while (xml.isStart()) {
             isLeaf = false;
             element(below(path, fieldName(xml.name(), xml.attributes())));
+            hasText |= nextTag();
         }
-        if (isLeaf || !text.toString().isBlank()) {
-            add(own, text.toString().strip());
+        // A text includes the words that are marked up within it.
+        if ((isLeaf || hasText) && !isTooLong()) {
+            add(own, text.substring(start).strip());
         }
     }
 
-    private boolean nextChild(StringBuilder text) throws IOException {
-        int before = text.length();
-        xml.next(text, (int) Math.max(-1, before + RecordLimits.VALUE - characters));
-        characters += text.length() - before;
-        return xml.isStart();
+    /** Returns whether there was more than white space before the tag. */
+    private boolean nextTag() throws IOException {
+        int at = text.length();
+        xml.next(text, RecordLimits.VALUE);
+        while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
+            at++;
+        }
+        return at < text.length();
     }
 
     private void add(String name, String value) {
@@ -166,7 +174,7 @@ final class XmlRecords implements RecordReader {
     }
 
     private boolean isTooLong() {
-        return count > MAX_VALUES || characters > RecordLimits.VALUE;
+        return count > MAX_VALUES || Math.max(characters, text.length()) > RecordLimits.VALUE;
     }
 
     @Override

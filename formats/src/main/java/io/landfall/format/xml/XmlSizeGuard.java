@@ -16,6 +16,7 @@ final class XmlSizeGuard extends InputStream {
     private final InputStream in;
     private State state = State.TEXT;
     private int length;
+    private int sinceEvent;
     private int quote;
     private int last;
     private int beforeLast;
@@ -44,6 +45,10 @@ final class XmlSizeGuard extends InputStream {
     @Override
     public int read(byte[] target, int offset, int count) throws IOException {
         int read = in.read(target, offset, count);
+        sinceEvent += Math.max(0, read);
+        if (sinceEvent > 2 * LONGEST) {
+            throw tooLong();
+        }
         for (int i = offset; i < offset + read; i++) {
             byte each = target[i];
             if (state != State.TEXT || each == '<') {
@@ -53,11 +58,20 @@ final class XmlSizeGuard extends InputStream {
         return read;
     }
 
+    /** Says that the parser has returned what it held. It also holds some text whole, such as a character reference. */
+    void released() {
+        sinceEvent = 0;
+    }
+
+    private static UnreadableFileException tooLong() {
+        return new UnreadableFileException(
+                RecordLimits.TOO_LONG, Message.of("xlsx.long-tag").with("bytes", LONGEST));
+    }
+
     private void see(int each) throws UnreadableFileException {
         length++;
-        if (length > LONGEST) {
-            throw new UnreadableFileException(
-                    RecordLimits.TOO_LONG, Message.of("xlsx.long-tag").with("bytes", LONGEST));
+        if (length > LONGEST && state != State.TEXT) {
+            throw tooLong();
         }
         switch (state) {
             case TEXT -> go(State.OPENED);
