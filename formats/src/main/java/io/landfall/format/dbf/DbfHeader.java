@@ -83,7 +83,7 @@ record DbfHeader(long records, int recordLength, List<Field> fields) {
             offset += length;
         }
         if (fields.isEmpty()
-                || offset > start.getChar(10)
+                || Math.max(offset, fields.size()) > start.getChar(10)
                 || start.get(15) == 1
                 || fields.stream().map(Field::name).distinct().count() < fields.size()) {
             throw new UnreadableFileException("corrupt", Message.of("dbf.header"));

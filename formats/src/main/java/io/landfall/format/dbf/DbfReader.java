@@ -2,6 +2,7 @@ package io.landfall.format.dbf;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.record.RecordBuilder;
 import io.landfall.format.record.RecordReader;
 import io.landfall.format.record.RecordSink;
@@ -10,6 +11,7 @@ import io.landfall.format.record.ShortestDecimal;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -83,20 +85,30 @@ final class DbfReader implements RecordReader {
         while (number < header.records() && !sink.isFull()) {
             byte[] bytes = DbfHeader.exactly(in, header.recordLength());
             number++;
+            if (bytes[0] != ' ' && bytes[0] != '*' && bytes[0] != 0) {
+                throw new UnreadableFileException(
+                        "corrupt", Message.of("dbf.record").with("record", number));
+            }
             if (bytes[0] != '*') {
                 emit(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN), sink);
             }
         }
-        if (number == header.records()
-                && in.read() == ' '
-                && in.readNBytes(header.recordLength() - 1).length == header.recordLength() - 1) {
-            throw new UnreadableFileException(
-                    "corrupt", Message.of("dbf.more-records").with("count", number));
+        if (number == header.records()) {
+            checkEnd();
         }
         return number < header.records();
     }
 
-    private void emit(ByteBuffer bytes, RecordSink sink) {
+    private void checkEnd() throws IOException {
+        byte[] more = in.readNBytes(header.recordLength());
+        if (more.length == header.recordLength() && (more[0] == ' ' || more[0] == '*')) {
+            throw new UnreadableFileException(
+                    "corrupt", Message.of("dbf.more-records").with("count", number));
+        }
+        in.transferTo(OutputStream.nullOutputStream()); // the checksum of an archive is at its end
+    }
+
+    private void emit(ByteBuffer bytes, RecordSink sink) throws UnreadableFileException {
         record.begin();
         record.startObject();
         for (DbfHeader.Field field : readable) {
@@ -116,18 +128,30 @@ final class DbfReader implements RecordReader {
         record.finish(number, sink);
     }
 
-    private void value(DbfHeader.Field field, ByteBuffer bytes) {
+    private void value(DbfHeader.Field field, ByteBuffer bytes) throws UnreadableFileException {
         int at = field.offset();
         switch (field.type()) {
             case 'I' -> record.number(String.valueOf(bytes.getInt(at)));
             case 'B' -> record.number(ShortestDecimal.of(bytes.getDouble(at)));
             case 'Y' -> record.number(BigDecimal.valueOf(bytes.getLong(at), 4).toPlainString());
             case 'T' -> timestamp(bytes.getInt(at), bytes.getInt(at + Integer.BYTES));
-            default ->
-                written(
-                        field.type(),
-                        Row.trimmed(new String(bytes.array(), bytes.arrayOffset() + at, field.length(), charset)));
+            default -> written(field.type(), text(field, bytes));
         }
+    }
+
+    private String text(DbfHeader.Field field, ByteBuffer bytes) throws UnreadableFileException {
+        String text = new String(bytes.array(), bytes.arrayOffset() + field.offset(), field.length(), charset);
+        if (text.indexOf('\uFFFD') >= 0
+                && fields().contains(field.name())
+                && !charset.encode(text).equals(bytes.slice(field.offset(), field.length()))) {
+            throw new UnreadableFileException(
+                    "charset",
+                    Message.of("dbf.charset")
+                            .with("record", number)
+                            .with("column", UntrustedText.line(field.name(), 100))
+                            .with("charset", charset.name()));
+        }
+        return Row.trimmed(text);
     }
 
     /** FoxPro keeps seconds, with noise in the milliseconds. */
