@@ -17,6 +17,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.avro.Schema;
@@ -78,6 +79,9 @@ class HostileFilesTest {
         seeds.put("bzip2.json-lines", PackedBytes.bzip2(text));
         seeds.put("zip.json-lines", PackedBytes.zip(Map.of("a/b", text)));
         seeds.put("book.xlsx", XlsxReaderTest.handMade("<row><c s='1'><v>45000</v></c></row>", false));
+        OfficeFormatsTest.samples()
+                .forEach((format, file) ->
+                        seeds.putIfAbsent("book." + format.name().toLowerCase(Locale.ROOT), file));
         Schema schema = new Schema.Parser().parse("""
                         {"type":"record","name":"R","fields":[{"name":"a","type":["null","long"]},
                         {"name":"b","type":{"type":"array","items":"string"}}]}""");

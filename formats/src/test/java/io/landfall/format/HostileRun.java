@@ -172,8 +172,9 @@ final class HostileRun {
     }
 
     /** Discards all records. */
-    private static final class Ignored implements RecordSink {
-        private int rows;
+    static final class Ignored implements RecordSink {
+        int rows;
+        int malformed;
 
         @Override
         public boolean isFull() {
@@ -197,6 +198,7 @@ final class HostileRun {
 
         @Override
         public void malformed(long line, String rule, Message reason, byte[] raw, int offset, int length) {
+            malformed++;
             rows++;
         }
     }
