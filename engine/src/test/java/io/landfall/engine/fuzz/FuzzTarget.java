@@ -1,5 +1,6 @@
 package io.landfall.engine.fuzz;
 
+import io.landfall.contract.dataset.FileFormat;
 import io.landfall.engine.csv.DelimitedTextFuzz;
 import io.landfall.engine.inspection.ChecksumFileFuzz;
 import io.landfall.engine.inspection.ParameterFileFuzz;
@@ -25,6 +26,12 @@ enum FuzzTarget {
     JSON_ARRAY,
     AVRO,
     XLSX,
+    XLS,
+    ODS,
+    XML_SPREADSHEET,
+    HTML,
+    DBF,
+    XML,
     PARQUET;
 
     /** What the target is called on the command line, and its folder of inputs. */
@@ -48,7 +55,13 @@ enum FuzzTarget {
             case JSON_LINES -> RecordsFuzz.jsonLines(input);
             case JSON_ARRAY -> RecordsFuzz.jsonArray(input);
             case AVRO -> RecordsFuzz.avro(input);
-            case XLSX -> RecordsFuzz.xlsx(input);
+            case XLSX -> RecordsFuzz.office(FileFormat.XLSX, WorkbookParts.zip(input));
+            case XLS -> RecordsFuzz.xls(input);
+            case ODS -> RecordsFuzz.ods(input);
+            case XML_SPREADSHEET -> RecordsFuzz.office(FileFormat.XML_SPREADSHEET, input);
+            case HTML -> RecordsFuzz.office(FileFormat.HTML, input);
+            case DBF -> RecordsFuzz.office(FileFormat.DBF, input);
+            case XML -> RecordsFuzz.office(FileFormat.XML, input);
             case PARQUET -> RecordsFuzz.parquet(input);
         }
     }

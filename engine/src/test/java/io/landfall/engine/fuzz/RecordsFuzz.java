@@ -10,6 +10,8 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.engine.inspection.LandedBytes;
+import io.landfall.engine.layout.LayoutFuzz;
+import io.landfall.engine.layout.Reading;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.ParsedText;
 import io.landfall.engine.parsing.RangeContext;
@@ -24,9 +26,13 @@ import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.UnreadableFileException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.apache.poi.poifs.filesystem.POIFSFileSystem;
 
 /** Formats that are no delimited text: landing and parsing see the same rows, each good or bad, or the file is refused. */
 public final class RecordsFuzz {
@@ -52,9 +58,29 @@ public final class RecordsFuzz {
         read(contract(FileFormat.PARQUET), input);
     }
 
-    /** A workbook whose parts are given one by one, so that the zip around them is always whole. */
-    public static void xlsx(byte[] input) throws IOException {
-        read(contract(FileFormat.XLSX), WorkbookParts.zip(input));
+    /** A compound file, or only the records of its workbook. */
+    static void xls(byte[] input) throws IOException {
+        if (input.length > 0 && input[0] == (byte) 0xD0) {
+            office(FileFormat.XLS, input);
+            return;
+        }
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (POIFSFileSystem files = new POIFSFileSystem()) {
+            files.createDocument(new ByteArrayInputStream(input), "Workbook");
+            files.writeFilesystem(file);
+        }
+        office(FileFormat.XLS, file.toByteArray());
+    }
+
+    /** The content of an OpenDocument spreadsheet. */
+    static void ods(byte[] input) throws IOException {
+        office(FileFormat.ODS, Reading.zip(Map.of("mimetype", new byte[0], "content.xml", input)));
+    }
+
+    /** Reads a file as declared, by the layout that is found for it, and by its draft. */
+    static void office(FileFormat format, byte[] file) throws IOException {
+        read(contract(format), file);
+        LayoutFuzz.askAndDraft(file);
     }
 
     private static void read(DatasetContract contract, byte[] file) throws IOException {

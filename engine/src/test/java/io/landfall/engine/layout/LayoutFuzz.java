@@ -27,7 +27,16 @@ public final class LayoutFuzz {
             return;
         }
         int choice = Math.floorMod(input[0] - '0', CONTRACTS.size() + 1);
-        byte[] content = Arrays.copyOfRange(input, 1, input.length);
+        read(choice, Arrays.copyOfRange(input, 1, input.length));
+    }
+
+    /** Reads a file of any format with {@code reading: ask}, and with its draft. */
+    public static void askAndDraft(byte[] content) throws IOException {
+        read(CONTRACTS.indexOf(Sales.ASK), content);
+        read(CONTRACTS.size(), content);
+    }
+
+    private static void read(int choice, byte[] content) throws IOException {
         try {
             Reading.of(
                     choice < CONTRACTS.size()
