@@ -39,11 +39,13 @@ public final class BookFinder {
 
     /** A layout for each sheet that is read; there is at least one. */
     public List<Table> tables(int entry, Book book) throws IOException {
-        List<Sheet> sheets = new SheetChoice(contract, decisions).of(book);
+        SheetChoice choice = new SheetChoice(contract, decisions);
+        List<Sheet> sheets = choice.of(book);
         Map<Sheet, Table> tables = new LinkedHashMap<>();
         RepeatedSheets repeated = new RepeatedSheets();
         for (Sheet sheet : sheets) {
-            Table table = decisions.onSheet(sheets.size() > 1 ? sheet.name() : "", () -> table(entry, sheet));
+            Table table = decisions.onSheet(
+                    sheets.size() > 1 ? sheet.name() : "", () -> table(entry, sheet, choice.isHeadless(sheet)));
             tables.put(sheet, table);
             if (sheets.size() > 1) {
                 repeated.add(sheet, table, contract.columns());
@@ -63,8 +65,8 @@ public final class BookFinder {
         return parameters;
     }
 
-    private Table table(int entry, Sheet sheet) throws IOException {
-        SheetHead whole = head(SheetHead.of(sheet, contract))
+    private Table table(int entry, Sheet sheet, boolean isHeadless) throws IOException {
+        SheetHead whole = head(SheetHead.of(sheet, contract), isHeadless)
                 .settled(contract.columns().stream().map(Column::position).collect(Collectors.toSet()));
         int[] known = new ColumnNames(whole.local(contract))
                 .matchWithPositions(whole.frame().names(), false);
@@ -102,7 +104,7 @@ public final class BookFinder {
     }
 
     /** What is declared is the first candidate for a file that release 1.0 sealed. */
-    private SheetHead head(SheetHead sheet) throws IOException {
+    private SheetHead head(SheetHead sheet, boolean isHeadless) throws IOException {
         List<Row> rows = sheet.frame().rows();
         if (rows.stream().allMatch(row -> row.filled() == 0)) {
             throw new UnreadableFileException("empty", Message.of("text.empty"));
@@ -117,6 +119,9 @@ public final class BookFinder {
             }
         }
         DeclaredHead rules = new DeclaredHead(contract, decisions);
+        if (isHeadless) {
+            return sheet.with(rules.inOrder(sheet.frame()));
+        }
         if (!hasHeader) {
             return sheet.with(rules.withoutDeclaredHeader(rows, declared, sheet.local(contract)));
         }

@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
+import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,9 +29,17 @@ final class ColumnMatch {
     private final Decisions decisions;
     private final int[] columnOfField;
     private final RowShape shape;
+    private final List<Integer> onSheet;
 
-    /** Completes {@code columnOfField} in place. */
-    ColumnMatch(DatasetContract contract, ColumnNames names, Frame frame, int[] columnOfField, Decisions decisions) {
+    /** Completes {@code columnOfField} in place. {@code onSheet} has the column of each field of a sheet, and is empty otherwise. */
+    ColumnMatch(
+            DatasetContract contract,
+            ColumnNames names,
+            Frame frame,
+            int[] columnOfField,
+            Decisions decisions,
+            List<Integer> onSheet) {
+        this.onSheet = onSheet;
         this.contract = contract;
         this.names = names;
         this.frame = frame;
@@ -64,9 +73,7 @@ final class ColumnMatch {
             }
         }
         List<Column> absent = missing().stream().map(contract.columns()::get).toList();
-        List<Message> unknown = unknown().stream()
-                .map(field -> ColumnPresence.called(frame.names().get(field), field))
-                .toList();
+        List<Message> unknown = unknown().stream().map(this::called).toList();
         ColumnPresence.check(hasSchema ? absent : List.of(), unknown, frame.names(), contract)
                 .forEach(decisions::note);
         if (isOtherTable || !decisions.neverWaits()) {
@@ -77,6 +84,22 @@ final class ColumnMatch {
         }
         noteEqualHeaders();
         checkUnits();
+    }
+
+    private Message called(int field) {
+        String name = frame.names().get(field);
+        return name.isEmpty() && !onSheet.isEmpty()
+                ? Message.of("sheet.unnamed-column").with("letters", Sheet.letters(onSheet.get(field)))
+                : ColumnPresence.called(name, field);
+    }
+
+    /** On a sheet, labels of totals and signatures stand in columns of their own. */
+    private boolean hasValues(int field) {
+        return onSheet.isEmpty()
+                ? shape.kinds().get(field) != CellKind.EMPTY
+                : frame.below().stream()
+                        .anyMatch(row ->
+                                !row.isBlank(field) && !Totals.isCandidate(row, shape) && !Remarks.isLoose(row, shape));
     }
 
     private void noteEqualHeaders() {
@@ -140,8 +163,7 @@ final class ColumnMatch {
     private List<Integer> unknown() {
         return IntStream.range(0, columnOfField.length)
                 .filter(field -> columnOfField[field] < 0)
-                .filter(field ->
-                        !frame.names().get(field).isEmpty() || shape.kinds().get(field) != CellKind.EMPTY)
+                .filter(field -> !frame.names().get(field).isEmpty() || hasValues(field))
                 .boxed()
                 .toList();
     }
@@ -162,7 +184,7 @@ final class ColumnMatch {
             choices.add(new Choice(
                     isClear ? Question.HEADER_PREFIX + name : "field:" + (field + 1),
                     Message.of("question.column.same")
-                            .with("field", ColumnPresence.called(name, field))
+                            .with("field", called(field))
                             .with("column", Decisions.shown(column.source()))));
         }
         choices.add(
@@ -171,12 +193,7 @@ final class ColumnMatch {
                         : new Choice(ABSENT, Message.of("question.column.absent")));
         Message text = Message.of("question.column")
                 .with("column", Decisions.shown(column.source()))
-                .with(
-                        "fields",
-                        fields.stream()
-                                .map(field ->
-                                        ColumnPresence.called(frame.names().get(field), field))
-                                .toList());
+                .with("fields", fields.stream().map(field -> called(field)).toList());
         int chosen = choices.stream()
                 .map(Choice::value)
                 .toList()

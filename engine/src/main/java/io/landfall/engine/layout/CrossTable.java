@@ -66,7 +66,7 @@ public final class CrossTable {
         int[] columnOfField = table.fields().columnOfField();
         List<String> periods = IntStream.range(0, columnOfField.length)
                 .filter(field -> columnOfField[field] == value)
-                .mapToObj(field -> Periods.valueOf(frame.names().get(field), period.type()))
+                .mapToObj(frame.names()::get)
                 .toList();
         Map<String, Spelling> spellings = new HashMap<>(table.spellings());
         spellings.put(period.name(), Spelling.of(List.of(), List.of())); // reads ISO dates, whatever is declared
@@ -74,7 +74,7 @@ public final class CrossTable {
                 table.entry(),
                 table.syntax(),
                 table.lines(),
-                table.fields().withPeriods(periods),
+                table.fields().withPeriods(Periods.valuesOf(periods, period.type())),
                 spellings,
                 table.total(),
                 table.sampled());

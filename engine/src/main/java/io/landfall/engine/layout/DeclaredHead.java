@@ -102,7 +102,7 @@ public final class DeclaredHead {
                 : frame;
     }
 
-    private Frame inOrder(Frame frame) {
+    Frame inOrder(Frame frame) {
         return frame.withNames(names.inFile().stream()
                 .sorted()
                 .map(index -> HeaderKey.tidy(contract.columns().get(index).source()))

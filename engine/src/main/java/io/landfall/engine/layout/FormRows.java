@@ -25,21 +25,32 @@ final class FormRows {
         this.isNumbered = shape.used() > 2 && (first.equals("#") || Vocabulary.occursIn(Meaning.ITEM, first));
     }
 
-    /** Whether a row has only formulas that give nothing, or only the next running number and such zeros. */
+    /** Whether a row has only formulas that give nothing or carry a balance on, or only the next running number. */
     boolean isSpare(Row row, Optional<Row> previous) {
         if (!(row.cells() instanceof TypedCells cells)) {
             return false;
         }
-        if (cells.isSpare()) {
-            return (previous.isPresent() || row.filled() == 1) && row.filled() < shape.used();
+        if (cells.isCalculated()) {
+            return !row.hasSum()
+                    && (previous.isPresent() || row.filled() == 1)
+                    && row.filled() < shape.used()
+                    && IntStream.range(0, row.size())
+                            .allMatch(field -> isNothing(row, field)
+                                    || (2 * row.filled() <= shape.used()
+                                            && previous.filter(before ->
+                                                            before.text(field).equals(row.text(field)))
+                                                    .isPresent()));
         }
         return isNumbered
                 && 2 * row.filled() <= shape.used()
                 && previous.filter(before -> number(before) + 1 == number(row)).isPresent()
-                && IntStream.range(1, row.size())
-                        .allMatch(field -> row.isBlank(field)
-                                || row.type(field).isFaulty()
-                                || row.text(field).equals("0"));
+                && IntStream.range(1, row.size()).allMatch(field -> isNothing(row, field));
+    }
+
+    private static boolean isNothing(Row row, int field) {
+        return row.isBlank(field)
+                || row.type(field).isFaulty()
+                || row.text(field).equals("0");
     }
 
     private static int number(Row row) {

@@ -37,7 +37,7 @@ final class GroupSums {
     static Set<Long> find(Grid body, Frame frame, RowShape shape) throws IOException {
         GroupSums groups = new GroupSums(shape);
         if (frame.below().stream().limit(2).noneMatch(groups::isHead)) {
-            return Set.of();
+            return shape.identifying().size() == 1 ? OutlineSums.find(body, shape) : Set.of();
         }
         body.read(row -> {
             groups.take(row);

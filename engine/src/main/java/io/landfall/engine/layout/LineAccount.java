@@ -40,7 +40,7 @@ final class LineAccount {
 
     private void count(Row row, Kind kind) {
         add(new LeftOut(kind, 1, List.of(row.line())));
-        examples.computeIfAbsent(kind, any -> Decisions.shown(String.join(" ", row.texts())));
+        examples.computeIfAbsent(kind, any -> kind == Kind.BLANK ? "" : Decisions.shown(String.join(" ", row.texts())));
     }
 
     void add(LeftOut lines) {

@@ -29,6 +29,7 @@ final class SheetChoice {
     private final DatasetContract contract;
     private final Decisions decisions;
     private final ColumnNames names;
+    private final Set<Sheet> headless = new HashSet<>();
 
     /** A sheet, with the names in its best header and how many of them are columns. */
     private record Match(Sheet sheet, List<String> header, int count) {}
@@ -132,9 +133,42 @@ final class SheetChoice {
                                 decisions)) {
                     chosen.add(match.sheet());
                 }
+            } else if (match.count() == 0 && best.count() > 0 && continues(match.sheet())) {
+                others.remove(match.sheet());
+                if (isWanted(
+                        match.sheet(),
+                        Message.of("sheet.continues")
+                                .with("sheet", Decisions.shown(match.sheet().name())),
+                        decisions)) {
+                    chosen.add(match.sheet());
+                    headless.add(match.sheet());
+                }
             }
         }
         return chosen;
+    }
+
+    /** Whether a chosen sheet continues the table without a header. */
+    boolean isHeadless(Sheet sheet) {
+        return headless.contains(sheet);
+    }
+
+    private boolean continues(Sheet sheet) throws IOException {
+        Frame frame = SheetHead.of(sheet, contract).frame();
+        RowShape shape = frame.shape();
+        if (!contract.csv().header().present()
+                || shape.width() != names.inFile().size()
+                || shape.width() < 3) {
+            return false;
+        }
+        RowShape.Fit fit = shape.declared(
+                        names.inFile().stream()
+                                .sorted()
+                                .mapToInt(Integer::intValue)
+                                .toArray(),
+                        contract.columns())
+                .fit(frame.below().get(0));
+        return fit.good() > 0 && fit.bad() == 0;
     }
 
     private boolean lacksMandatory(Match match) {

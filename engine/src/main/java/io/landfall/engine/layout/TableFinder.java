@@ -89,12 +89,12 @@ public final class TableFinder {
     /** Finds the head of a text and its columns. The first bytes are enough. */
     public Matched match(TextSource.Bytes bytes) throws IOException {
         TextHead head = DeclaredHead.find(bytes, contract, decisions);
-        Columns columns = match(head.frame());
+        Columns columns = match(head.frame(), List.of());
         return new Matched(
                 new TextHead(head.text(), columns.frame(), head.firstLine(), head.asDeclared()), columns.ofField());
     }
 
-    private Columns match(Frame found) throws IOException {
+    private Columns match(Frame found, List<Integer> onSheet) throws IOException {
         Frame frame = found;
         int[] columnOfField =
                 names.matchWithPositions(frame.names(), decisions.neverWaits() || isInPlace(frame.names()));
@@ -108,7 +108,7 @@ public final class TableFinder {
                             || !shape.fit(frame.below().get(0)).isData());
             frame = frame.withUnits(Math.max(UnitRows.count(frame.below(), shape), isDeclared ? 1 : 0));
         }
-        new ColumnMatch(contract, names, frame, columnOfField, decisions).settle(true);
+        new ColumnMatch(contract, names, frame, columnOfField, decisions, onSheet).settle(true);
         return new Columns(frame, columnOfField);
     }
 
@@ -139,7 +139,7 @@ public final class TableFinder {
 
     /** The layout of a table on a sheet. */
     Table ofSheet(int entry, SheetHead head) throws IOException {
-        Columns columns = match(head.frame());
+        Columns columns = match(head.frame(), head.columns());
         Syntax syntax = Syntax.ofRecords(Syntax.Kind.SHEET, head.sheet().name(), List.of());
         Table table = ofGrid(
                 new Source(entry, syntax, 1, contract.format().hasSheets()),
@@ -218,7 +218,8 @@ public final class TableFinder {
     private Set<LeftOut.Kind> declaredLines(Frame frame) {
         Set<LeftOut.Kind> declared = new HashSet<>();
         if (!frame.header().isEmpty()
-                && frame.firstLine() == contract.csv().header().skipLines() + 1) {
+                && frame.firstLine() == contract.csv().header().skipLines() + 1
+                && FormRows.headerAmong(frame.titles()).isEmpty()) {
             declared.add(LeftOut.Kind.TITLE);
         }
         if (contract.csv().header().unitsLine()) {
@@ -242,7 +243,7 @@ public final class TableFinder {
             throw ColumnMatch.otherTable(contract, found);
         }
         int[] columnOfField = names.match(found);
-        new ColumnMatch(contract, names, frame, columnOfField, decisions).settle(hasSchema);
+        new ColumnMatch(contract, names, frame, columnOfField, decisions, List.of()).settle(hasSchema);
         Map<String, String> sources = new HashMap<>();
         for (int field = 0; field < columnOfField.length; field++) {
             if (columnOfField[field] >= 0

@@ -61,11 +61,29 @@ public final class Periods {
                 : Optional.empty();
     }
 
-    /** The text that a header gives to a column of a type. */
-    public static String valueOf(String header, ColumnType type) {
-        return type instanceof ColumnType.Date || type instanceof ColumnType.Timestamp
-                ? firstDay(header).map(LocalDate::toString).orElse(header)
-                : header;
+    /** The texts that the headers of one table give to a column of a type. */
+    public static List<String> valuesOf(List<String> headers, ColumnType type) {
+        if (!(type instanceof ColumnType.Date || type instanceof ColumnType.Timestamp)) {
+            return headers;
+        }
+        // "Jan-25, Feb-25" are months, and "Jan-25, Jan-26" may be days.
+        boolean hasShortYears = 2
+                                * headers.stream()
+                                        .map(header -> header.replaceAll("\\D", ""))
+                                        .distinct()
+                                        .count()
+                        <= headers.size() + 1
+                && headers.size() > 1;
+        return headers.stream()
+                .map(header -> firstDay(
+                                YEAR.matcher(header).matches()
+                                        ? "01." + header
+                                        : hasShortYears
+                                                ? header.replaceFirst("^(\\p{L}+\\W{0,2})(\\d\\d)$", "$1 20$2")
+                                                : header)
+                        .map(LocalDate::toString)
+                        .orElse(header))
+                .toList();
     }
 
     private static List<String> parts(String header) {

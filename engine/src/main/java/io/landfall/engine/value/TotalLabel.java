@@ -4,6 +4,7 @@ import io.landfall.engine.value.Vocabulary.Meaning;
 import java.util.BitSet;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,6 +19,9 @@ public enum TotalLabel {
     SURE;
 
     private static final int MAX_LENGTH = 120;
+
+    /** A name such as "Итого-Сервис", but not "Sub-total". */
+    private static final Pattern COMPOUND = Pattern.compile("\\p{L}{4,}-\\p{Lu}\\p{L}+ ");
 
     /** The first words of all labels. */
     private static final Set<String> FIRST_WORDS = Stream.of(Meaning.TOTAL, Meaning.SURE_TOTAL, Meaning.MEAN)
@@ -46,7 +50,7 @@ public enum TotalLabel {
             return NONE;
         }
         if (Vocabulary.is(Meaning.TOTAL, Vocabulary.wordsOf(cell)) || Vocabulary.starts(Meaning.SURE_TOTAL, cell)) {
-            return SURE;
+            return COMPOUND.matcher(cell).lookingAt() ? POSSIBLE : SURE;
         }
         return Vocabulary.is(Meaning.TOTAL, first)
                         || Vocabulary.is(Meaning.MEAN, first)

@@ -93,4 +93,12 @@ class CrossTableTest {
         assertThat(Reading.of(rows, "Shop,01.06.2026,02.06.2026\nEast,4,6\n").rows())
                 .containsExactly("East|2026-06-01|4", "East|2026-06-02|6");
     }
+
+    @Test
+    void twoDigitsAreAYearOnlyIfTheMonthsChange() throws IOException {
+        assertThat(Reading.of(PLAN, "Product,Jan-25,Feb-25\nTea,1,2\n").rows())
+                .containsExactly("Tea|2025-01-01|1", "Tea|2025-02-01|2");
+        assertThat(Reading.of(PLAN, "Product,Jan-25,Jan-26\nTea,1,2\n").rejected())
+                .isEqualTo(2);
+    }
 }

@@ -85,7 +85,7 @@ class SheetsTest {
     }
 
     @Test
-    void asksBeforeACopyOrASummaryCountsRowsTwice() throws IOException {
+    void asksAboutASummaryACopyAndASheetWithAPartOfTheHeaderOrNone() throws IOException {
         WrittenBook summary = twoMonths()
                 .sheet("Spring")
                 .row("Day", "Shop", "Pieces", "Amount")
@@ -94,6 +94,10 @@ class SheetsTest {
 
         for (WrittenBook book : List.of(
                 summary,
+                twoMonths()
+                        .sheet("Page 3")
+                        .row(LocalDate.of(2025, 5, 1), "East", 1, 2)
+                        .row(LocalDate.of(2025, 5, 2), "East", 3, 4),
                 month(twoMonths(), "Март (2)", 3),
                 twoMonths()
                         .sheet("Pivot")
@@ -209,5 +213,32 @@ class SheetsTest {
                         .trial()
                         .rows())
                 .isEqualTo(4);
+    }
+
+    @Test
+    void groupsAmongTheirItemsAreKnownByTheirSums() throws IOException {
+        WrittenBook report = new WrittenBook()
+                .sheet("A")
+                .row("Shop", "Pieces", "Amount")
+                .row("North", 12, 300.75)
+                .row("Port", 5, 100.5)
+                .row("Hill", 7, 200.25)
+                .row("South", 3, 41.5)
+                .row("Bay", 1, 40)
+                .row("Итого-Сервис ООО", 2, 1.5);
+
+        assertThat(Reading.of(ASK, report).rows())
+                .containsExactly("|Port|5|100.50", "|Hill|7|200.25", "|Bay|1|40.00", "|Итого-Сервис ООО|2|1.50");
+    }
+
+    @Test
+    void aBalanceThatIsCarriedOnMakesNoRow() throws IOException {
+        assertThat(Reading.of(
+                                ASK,
+                                month(new WrittenBook(), "A", 3)
+                                        .row("", "", "", new WrittenBook.Formula("D3+C4", 20.25)))
+                        .trial()
+                        .rows())
+                .isEqualTo(2);
     }
 }

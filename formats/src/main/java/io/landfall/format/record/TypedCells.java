@@ -17,6 +17,6 @@ public abstract class TypedCells extends AbstractList<String> {
     /** Whether a cell is merged across several columns. */
     public abstract boolean isMergedAcross();
 
-    /** Whether all cells are formulas that give zero or nothing, as in the spare rows of a form. */
-    public abstract boolean isSpare();
+    /** Whether all cells are formulas. */
+    public abstract boolean isCalculated();
 }

@@ -26,7 +26,7 @@ public final class SheetRecords implements RecordReader {
     /** What the header says, with its names by column. */
     record Header(Map<Integer, String> names, List<String> unexpected, List<String> missing) {}
 
-    /** Tells records from other rows. */
+    /** Distinguishes records from other rows. */
     interface Filter {
         boolean isRecord(int line, SheetRow row);
     }

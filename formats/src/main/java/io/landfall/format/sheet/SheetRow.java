@@ -110,13 +110,8 @@ final class SheetRow extends TypedCells {
     }
 
     @Override
-    public boolean isSpare() {
-        return (flagsOfAll & StoredCell.CALCULATED) != 0
-                && !hasSum()
-                && IntStream.range(0, size())
-                        .allMatch(field -> isBlank(field)
-                                || type(field).isFaulty()
-                                || get(field).equals("0"));
+    public boolean isCalculated() {
+        return (flagsOfAll & StoredCell.CALCULATED) != 0;
     }
 
     int bytes() {

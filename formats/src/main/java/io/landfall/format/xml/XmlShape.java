@@ -19,7 +19,7 @@ public final class XmlShape {
 
     private static final int MAX_PATHS = 5_000;
 
-    /** Names that are kept of each, which is enough to tell them apart. */
+    /** Names that are kept of each, which is enough to distinguish them. */
     private static final int MAX_NAMES = 100;
 
     private final List<Place> places = new ArrayList<>();
