@@ -150,10 +150,17 @@ final class SheetRow extends TypedCells {
             if (type.isNumber() || type == CellType.BOOLEAN) {
                 json.literal(type == CellType.CODE ? NumberStyle.numberOf(text) : text);
             } else {
-                json.text(text);
+                json.text(type == CellType.TIME || type == CellType.TIMESTAMP ? withMicros(text) : text);
             }
         });
         json.end('}');
         return new String(json.bytes().array(), 0, json.bytes().length(), StandardCharsets.UTF_8);
+    }
+
+    /** Raw texts of all formats have times of one length. */
+    private static String withMicros(String time) {
+        String local = time.replace("Z", "");
+        String padded = local + (local.contains(".") ? "" : ".") + "000000";
+        return padded.substring(0, padded.indexOf('.') + 7) + time.substring(local.length());
     }
 }

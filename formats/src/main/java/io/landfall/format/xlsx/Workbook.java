@@ -118,9 +118,10 @@ final class Workbook {
         return sheets;
     }
 
-    /** The name of the workbook's part of a type, such as {@code styles}. Some writers omit its relationship. */
+    /** The name of the workbook's part of a type, such as {@code styles}. Some writers omit the relationship of the texts. */
     Optional<String> part(String type) {
-        return Optional.of(byType.getOrDefault(type, "xl/" + type + ".xml")).filter(parts::has);
+        return Optional.of(byType.getOrDefault(type, type.equals("sharedStrings") ? "xl/sharedStrings.xml" : ""))
+                .filter(parts::has);
     }
 
     XmlPartReader open(String part) throws IOException {

@@ -118,7 +118,9 @@ public class XlsxReaderTest {
         String[] names = {
             "n", "whole", "noise", "day", "moment", "time", "long", "yes", "error", "formula", "shared", "blank"
         };
-        assertThat(texts(bytes(workbook), names).rows()).containsExactly(expected);
+        ReadRecords read = texts(bytes(workbook), names);
+        assertThat(read.rows()).containsExactly(expected);
+        assertThat(read.raw().get(0)).contains("\"2024-02-29T12:30:01.000000\"", "\"18:00:00.000000\"");
     }
 
     @ParameterizedTest
