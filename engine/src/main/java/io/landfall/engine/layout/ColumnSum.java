@@ -2,6 +2,8 @@ package io.landfall.engine.layout;
 
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.WrittenNumber;
+import io.landfall.format.record.CellType;
+import io.landfall.format.record.Row;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Optional;
@@ -31,6 +33,17 @@ public record ColumnSum(BigDecimal withPoint, BigDecimal withComma, long count, 
         BigDecimal point = number.get().value(".").orElseThrow();
         BigDecimal comma = number.get().isAmbiguous() ? number.get().value(",").orElseThrow() : point;
         return plus(new ColumnSum(point, comma, 1, Math.max(point.scale(), comma.scale()), 0));
+    }
+
+    /** With one more cell of a row. A number cell has only one meaning. */
+    ColumnSum plus(Row row, int field) {
+        CellType type = row.type(field);
+        if (type != CellType.NUMBER) {
+            return type.isFaulty() ? plus(UNREADABLE) : plus(row.text(field));
+        }
+        BigDecimal value = new BigDecimal(row.cells().get(field));
+        return new ColumnSum(
+                withPoint.add(value), withComma.add(value), count + 1, Math.max(scale, value.scale()), unreadable);
     }
 
     /** With further rows. */

@@ -114,9 +114,9 @@ final class Totals {
         boolean isShifted = row.misquoted() || row.extent() > shape.width();
         for (int field = 0; field < sums.length && !sampled; field++) {
             if (shape.kinds().get(field) == CellKind.NUMBER) {
-                sums[field] = isShifted || row.type(field).isFaulty() || field >= row.size()
+                sums[field] = isShifted || field >= row.size()
                         ? sums[field].plus(ColumnSum.UNREADABLE)
-                        : sums[field].plus(row.text(field));
+                        : sums[field].plus(row, field);
             }
         }
     }
