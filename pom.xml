@@ -20,14 +20,14 @@
     <module>publish</module>
     <module>collect</module>
     <module>deploy/guard</module>
-    <module>deploy/chat</module>
+    <module>local-chat</module>
     <module>deploy/flink-metrics</module>
     <module>bot</module>
     <module>deploy/deployer</module>
     <module>deploy/images</module>
     <module>deploy/local</module>
-    <module>deploy/chaos</module>
-    <module>bench</module>
+    <module>testing/chaos</module>
+    <module>testing/bench</module>
   </modules>
 
   <properties>

@@ -84,7 +84,7 @@ final class BenchCommand implements Callable<Integer> {
             names = "--sql",
             paramLabel = "file",
             description =
-                    "SQL beside the contract, such as bench/rules.sql for big. It may not change which rows are stored.")
+                    "SQL beside the contract, such as testing/bench/rules.sql for big. It may not change which rows are stored.")
     private Optional<Path> sql = Optional.empty();
 
     BenchCommand(Home home, Terminal terminal) {

@@ -6,7 +6,7 @@
     <groupId>io.landfall</groupId>
     <artifactId>landfall-parent</artifactId>
     <version>1.0.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../pom.xml</relativePath>
   </parent>
 
   <artifactId>landfall-chat</artifactId>

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BenchIT {
-    private static final Path HOME = Path.of("..");
+    private static final Path HOME = Path.of("../..");
 
     @TempDir
     private Path folder;

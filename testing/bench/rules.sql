@@ -1,4 +1,4 @@
--- For ./landfall bench --case big --sql bench/rules.sql: two derived columns, and three rules across columns.
+-- For ./landfall bench --case big --sql testing/bench/rules.sql: two derived columns, and three rules across columns.
 CREATE VIEW result AS
 SELECT *, temperature * 1.8 + 32 AS fahrenheit, humidity / 100 * exp(temperature / 16) AS moisture FROM input;
 

@@ -19,7 +19,7 @@ import picocli.CommandLine;
 class ReleaseFlagsTest {
     static Stream<String> commands() throws IOException {
         List<String> lines = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(Path.of("../deploy/local/src/test/releases"))) {
+        try (Stream<Path> files = Files.walk(Path.of("../../deploy/local/src/test/releases"))) {
             for (Path list : files.filter(file -> file.endsWith("commands.txt")).toList()) {
                 lines.addAll(Files.readAllLines(list));
             }
@@ -30,7 +30,7 @@ class ReleaseFlagsTest {
     @ParameterizedTest
     @MethodSource("commands")
     void keepsEveryFlag(String line) {
-        Home home = new Home(Path.of(".."));
+        Home home = new Home(Path.of("../.."));
         Terminal terminal = new Terminal(System.out, System.err, false, false);
         CommandLine command = Main.line(home, terminal);
         for (String word : Stream.of(line.split(" ", -1)).skip(1).toList()) {
