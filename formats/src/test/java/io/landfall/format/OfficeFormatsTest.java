@@ -153,7 +153,7 @@ class OfficeFormatsTest {
         HTML ~ <p class=a>Sales, 2026</p>¶<TABLE border=1><TR><TD>x
         HTML ~ <HTML xmlns:s="urn:schemas-microsoft-com:office:spreadsheet"><x:ExcelWorkbook>
         """)
-    void tellsMarkupFromDelimitedText(FileFormat format, String text) throws IOException {
+    void distinguishesMarkupFromDelimitedText(FileFormat format, String text) throws IOException {
         assertThat(formatOf(utf8(text.replace('¶', '\n')))).isEqualTo(format);
     }
 

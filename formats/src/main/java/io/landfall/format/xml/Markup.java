@@ -3,7 +3,7 @@ package io.landfall.format.xml;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Tells documents of tags from delimited text that has angle brackets. */
+/** Distinguishes documents of tags from delimited text that has angle brackets. */
 public final class Markup {
     private static final Pattern BEFORE = Pattern.compile("^(\\xEF\\xBB\\xBF|\\xFF\\xFE|\\xFE\\xFF)?\\s*");
 
