@@ -1,5 +1,7 @@
 package io.landfall.contract.dataset;
 
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.layout.Layout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -70,6 +72,16 @@ public final class ContractReader {
             }
         }
         return ContractParser.read(ContractYaml.read(name, yaml), sha256(document), sql, tables);
+    }
+
+    /**
+     * The YAML of a contract as a tree. Only its syntax is checked.
+     *
+     * @throws InvalidContractException if that is wrong
+     */
+    public static JsonNode tree(String yaml) {
+        return ContractYaml.read("contract", yaml.getBytes(StandardCharsets.UTF_8))
+                .at(JsonPointer.empty());
     }
 
     /**

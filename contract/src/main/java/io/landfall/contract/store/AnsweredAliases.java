@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.ledger.LedgerFiles;
 import java.io.IOException;
 import java.util.List;
@@ -63,13 +64,14 @@ public final class AnsweredAliases {
 
     /** The document of a contract with what it lacks; the same object if that is nothing. */
     Document addTo(Document document, DatasetContract contract) throws IOException {
-        Document complete = document;
-        for (Alias alias : missingIn(contract)) {
-            complete = new Document(document.name(), new AliasEditor(complete.content()).with(alias));
+        List<Alias> aliases = missingIn(contract);
+        List<String> patterns = patternsMissingIn(contract);
+        if (aliases.isEmpty() && patterns.isEmpty()) {
+            return document;
         }
-        for (String pattern : patternsMissingIn(contract)) {
-            complete = new Document(document.name(), new AliasEditor(complete.content()).withPattern(pattern));
-        }
-        return complete;
+        ContractEditor editor = new ContractEditor(document.content());
+        aliases.forEach(alias -> editor.addAlias(alias.column(), alias.header()));
+        patterns.forEach(editor::addPattern);
+        return new Document(document.name(), editor.document());
     }
 }

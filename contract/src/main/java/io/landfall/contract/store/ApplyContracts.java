@@ -6,8 +6,11 @@ import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.edit.ContractEditor;
+import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,16 +34,42 @@ public final class ApplyContracts {
     private final ContractFiles files;
     private final ContractStore store;
     private final Clock clock;
+    private final boolean overwrites;
 
     /** Changes the contracts on this file system. */
     public ApplyContracts(ContractFiles files, Clock clock) {
+        this(files, clock, false);
+    }
+
+    private ApplyContracts(ContractFiles files, Clock clock, boolean overwrites) {
+        this.overwrites = overwrites;
         this.files = files;
         this.store = new ContractStore(files);
         this.clock = clock;
     }
 
+    /** The same, but {@link #apply} may discard what {@link #edit} has changed. */
+    public ApplyContracts overwriting() {
+        return new ApplyContracts(files, clock, true);
+    }
+
     /** The contracts of a new set, and what they change. */
-    private record Draft(Map<String, String> contracts, List<String> changes, Optional<Integer> restores) {}
+    private record Draft(
+            Map<String, String> contracts,
+            List<String> changes,
+            Optional<Integer> restores,
+            Map<String, String> editedFrom) {
+        private static Draft of(ContractSet now, Map<String, String> contracts, List<String> changes) {
+            Map<String, String> editedFrom = new TreeMap<>(now.editedFrom());
+            editedFrom.keySet().retainAll(contracts.keySet());
+            return new Draft(contracts, changes, Optional.empty(), editedFrom);
+        }
+
+        private Draft edited(ContractSet now, String dataset) {
+            editedFrom.putIfAbsent(dataset, inForce(now, dataset));
+            return this;
+        }
+    }
 
     /** Finds mistakes that reading a contract does not show, such as in its SQL. */
     public interface Check {
@@ -62,7 +91,7 @@ public final class ApplyContracts {
      * Puts new and changed contracts into force. Those of other datasets stay, and so does what answers added.
      *
      * @return the new set; empty if nothing differs from what is in force
-     * @throws InvalidContractException with all problems; nothing changes then
+     * @throws InvalidContractException with all problems, such as edits that would be lost; nothing changes then
      */
     public Optional<ContractSet> apply(List<Document> documents, String by) throws IOException {
         return apply(documents, by, (changed, next) -> {});
@@ -76,9 +105,79 @@ public final class ApplyContracts {
             for (int i = 0; i < documents.size(); i++) {
                 complete.add(new AnsweredAliases(files).addTo(documents.get(i), contracts.get(i)));
             }
-            return draft(
+            if (!overwrites) {
+                requireEdits(now, complete, contracts);
+            }
+            Draft draft = draft(
                     now, complete, complete.equals(documents) ? contracts : ContractReader.readAll(complete), check);
+            contracts.forEach(contract -> draft.editedFrom().remove(contract.dataset()));
+            return draft;
         });
+    }
+
+    private void requireEdits(ContractSet now, List<Document> documents, List<DatasetContract> contracts)
+            throws IOException {
+        List<ContractProblem> lost = new ArrayList<>();
+        for (int i = 0; i < documents.size(); i++) {
+            String dataset = contracts.get(i).dataset();
+            String applied = now.editedFrom().get(dataset);
+            if (applied != null) {
+                LostEdits.in(
+                                documents.get(i),
+                                dataset,
+                                store.document(dataset, applied),
+                                store.document(dataset, inForce(now, dataset)))
+                        .ifPresent(lost::add);
+            }
+        }
+        if (!lost.isEmpty()) {
+            throw new InvalidContractException(lost);
+        }
+    }
+
+    /**
+     * Changes the contract in force, and raises its version as far as the change needs.
+     *
+     * @param edit runs again if another change comes between
+     * @return the new set; empty if nothing differs
+     * @throws InvalidContractException if the contract would be invalid
+     */
+    public Optional<ContractSet> edit(String dataset, String by, Consumer<ContractEditor> edit) throws IOException {
+        return edit(dataset, by, edit, (changed, next) -> {});
+    }
+
+    /** The same, after a further check. */
+    public Optional<ContractSet> edit(String dataset, String by, Consumer<ContractEditor> edit, Check check)
+            throws IOException {
+        return change(by, now -> {
+            ContractEditor editor = new ContractEditor(store.document(dataset, inForce(now, dataset)));
+            DatasetContract old = editor.contract();
+            edit.accept(editor);
+            DatasetContract edited = editor.contract();
+            if (!edited.sha256().equals(old.sha256())) {
+                editor.root().put("version", VersionNames.after(old, edited));
+            }
+            return draft(now, editor, check).edited(now, dataset);
+        });
+    }
+
+    /** Puts an earlier contract of one dataset into force again. Empty if it is in force. */
+    public Optional<ContractSet> revert(String dataset, String sha256, String by) throws IOException {
+        if (store.history().stream()
+                .noneMatch(set -> sha256.equals(set.contracts().get(dataset)))) {
+            throw new InvalidEditException(Message.of("edit.no-version").with("dataset", dataset));
+        }
+        String line = dataset + " " + store.contract(dataset, sha256).version() + ": as it was before";
+        return change(by, now -> {
+            Map<String, String> next = new TreeMap<>(now.contracts());
+            return Draft.of(now, next, sha256.equals(next.put(dataset, sha256)) ? List.of() : List.of(line))
+                    .edited(now, dataset);
+        });
+    }
+
+    private static String inForce(ContractSet now, String dataset) {
+        return Optional.ofNullable(now.contracts().get(dataset))
+                .orElseThrow(() -> new InvalidEditException(Message.of("try.no-contract")));
     }
 
     /**
@@ -87,12 +186,12 @@ public final class ApplyContracts {
      * @throws InvalidContractException if the contract can't have it
      */
     public void addAlias(String dataset, LastingAnswers.Alias alias, String by) throws IOException {
-        edit(dataset, by, editor -> editor.with(alias));
+        answer(dataset, by, editor -> editor.addAlias(alias.column(), alias.header()));
     }
 
     /** Removes an alias from the contract in force. */
     public void removeAlias(String dataset, LastingAnswers.Alias alias, String by) throws IOException {
-        edit(dataset, by, editor -> editor.without(alias));
+        answer(dataset, by, editor -> editor.removeAlias(alias.column(), alias.header()));
     }
 
     /**
@@ -101,24 +200,34 @@ public final class ApplyContracts {
      * @throws InvalidContractException if the contract can't have it
      */
     public void addPattern(String dataset, String pattern, String by) throws IOException {
-        edit(dataset, by, editor -> editor.withPattern(pattern));
+        answer(dataset, by, editor -> editor.addPattern(pattern));
     }
 
     /** Removes a file pattern from the contract in force. */
     public void removePattern(String dataset, String pattern, String by) throws IOException {
-        edit(dataset, by, editor -> editor.withoutPattern(pattern));
+        answer(dataset, by, editor -> editor.removePattern(pattern));
     }
 
-    private void edit(String dataset, String by, Function<AliasEditor, byte[]> edit) throws IOException {
+    /** Keeps the version, since {@link #apply} adds the same to the document that people have. */
+    private void answer(String dataset, String by, Consumer<ContractEditor> edit) throws IOException {
         change(by, now -> {
             String sha256 = now.contracts().get(dataset);
-            List<Document> edited = sha256 == null
-                    ? List.of()
-                    : List.of(new Document(
-                            dataset + ContractReader.SUFFIX,
-                            edit.apply(new AliasEditor(store.document(dataset, sha256)))));
-            return draft(now, edited, ContractReader.readAll(edited), (changed, next) -> {});
+            if (sha256 == null) {
+                return Draft.of(now, now.contracts(), List.of());
+            }
+            ContractEditor editor = new ContractEditor(store.document(dataset, sha256));
+            edit.accept(editor);
+            return draft(now, editor, (changed, next) -> {});
         });
+    }
+
+    private Draft draft(ContractSet now, ContractEditor editor, Check check) throws IOException {
+        DatasetContract contract = editor.contract();
+        return draft(
+                now,
+                List.of(new Document(contract.dataset() + ContractReader.SUFFIX, editor.document())),
+                List.of(contract),
+                check);
     }
 
     private Draft draft(ContractSet now, List<Document> documents, List<DatasetContract> contracts, Check check)
@@ -146,7 +255,7 @@ public final class ApplyContracts {
             throw new InvalidContractException(incompatible);
         }
         check.require(changed, next);
-        return new Draft(next, changes, Optional.empty());
+        return Draft.of(now, next, changes);
     }
 
     /** Stores a contract's document, and returns the contract under the name of its version. */
@@ -199,8 +308,8 @@ public final class ApplyContracts {
         return change(by, now -> {
             Map<String, String> next = new TreeMap<>(now.contracts());
             return next.remove(dataset) == null
-                    ? new Draft(next, List.of(), Optional.empty())
-                    : new Draft(next, List.of(dataset + ": removed"), Optional.empty());
+                    ? Draft.of(now, next, List.of())
+                    : Draft.of(now, next, List.of(dataset + ": removed"));
         });
     }
 
@@ -209,7 +318,7 @@ public final class ApplyContracts {
         return change(by, now -> {
             int target = now.restores().orElse(now.number()) - 1;
             if (target < 1) {
-                return new Draft(now.contracts(), List.of(), Optional.empty());
+                return Draft.of(now, now.contracts(), List.of());
             }
             ContractSet before = store.set(target);
             List<String> changes = new ArrayList<>();
@@ -224,7 +333,7 @@ public final class ApplyContracts {
                 }
             }
             return new Draft(
-                    before.contracts(), changes, Optional.of(before.restores().orElse(target)));
+                    before.contracts(), changes, Optional.of(before.restores().orElse(target)), before.editedFrom());
         });
     }
 
@@ -241,7 +350,8 @@ public final class ApplyContracts {
                     UntrustedText.line(by, LONGEST_AUTHOR),
                     draft.changes(),
                     draft.contracts(),
-                    draft.restores());
+                    draft.restores(),
+                    draft.editedFrom());
             if (files.writeNew(Layout.contractSet(next.number()), Json.bytes(next))) {
                 return Optional.of(next);
             } // somebody else was faster: look again

@@ -1,5 +1,8 @@
 package io.landfall.contract.store;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.TreeMap;
  * @param changes what it changes, one line for each contract
  * @param contracts SHA-256 of each dataset's contract, by dataset
  * @param restores the earlier set with the same contracts, if a change was undone
+ * @param editedFrom for each contract that was edited in place, SHA-256 of the document that was applied before
  */
 public record ContractSet(
         int number,
@@ -24,13 +28,28 @@ public record ContractSet(
         String by,
         List<String> changes,
         Map<String, String> contracts,
-        Optional<Integer> restores) {
+        Optional<Integer> restores,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        Map<String, String> editedFrom) {
     /** Before the first contract. */
     static final ContractSet NONE = new ContractSet(0, Instant.EPOCH, "", List.of(), Map.of(), Optional.empty());
 
     /** Copies the collections. */
     public ContractSet {
         changes = List.copyOf(changes);
+        editedFrom = Map.copyOf(editedFrom);
         contracts = Collections.unmodifiableMap(new TreeMap<>(contracts));
+    }
+
+    /** A set without edited contracts. */
+    public ContractSet(
+            int number,
+            Instant at,
+            String by,
+            List<String> changes,
+            Map<String, String> contracts,
+            Optional<Integer> restores) {
+        this(number, at, by, changes, contracts, restores, Map.of());
     }
 }

@@ -6,10 +6,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Names versions so that one name stands for one set of rules, also if people change a contract and keep its version. */
 final class VersionNames {
     private static final int HASH_DIGITS = 7;
+
+    private static final Pattern NUMBERS = Pattern.compile("([^.+\\d]*)(\\d{1,8})(?:\\.(\\d{1,8}))?");
 
     private final ContractStore store;
 
@@ -39,6 +43,18 @@ final class VersionNames {
             }
         }
         return name;
+    }
+
+    /** The version of an edited contract: the next major one if files may no longer fit, else the next minor one. */
+    static String after(DatasetContract old, DatasetContract edited) {
+        boolean breaks = !ContractDifferences.between(old, edited).breaking().isEmpty();
+        Matcher parts = NUMBERS.matcher(old.version());
+        if (!parts.lookingAt()) {
+            return breaks ? "2.0.0" : old.version();
+        }
+        int minor = parts.group(3) == null ? 0 : Integer.parseInt(parts.group(3));
+        return parts.group(1)
+                + (breaks ? (Integer.parseInt(parts.group(2)) + 1) + ".0" : parts.group(2) + "." + (minor + 1)) + ".0";
     }
 
     private Optional<DatasetContract> readable(String dataset, String sha256) throws IOException {

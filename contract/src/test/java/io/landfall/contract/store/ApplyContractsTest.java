@@ -214,4 +214,47 @@ class ApplyContractsTest {
                 + "\n--- # sql\nCREATE VIEW result AS SELECT *, " + column + " FROM input;";
         return new Document("rivers.odcs.yaml", text.getBytes(StandardCharsets.UTF_8));
     }
+
+    @Test
+    void raisesTheVersionOfAnEditedContractAndGoesBackForItsDatasetAlone() throws IOException {
+        String first = contracts
+                .apply(List.of(contract("rivers", "1.0.0", COLUMNS)), "anna")
+                .orElseThrow()
+                .contracts()
+                .getOrDefault("rivers", "");
+        files.put(Layout.ledger("rivers") + "/one", new byte[0]);
+
+        contracts.edit("rivers", "web", editor -> editor.root().put("name", "Реки"));
+        assertThat(version("rivers")).isEqualTo("1.1.0");
+        assertThat(contracts.edit("rivers", "web", editor -> editor.root().put("name", "Реки")))
+                .isEmpty();
+        contracts.edit("rivers", "web", editor -> editor.column("level").put("required", true));
+        assertThat(version("rivers")).isEqualTo("2.0.0");
+
+        contracts.apply(List.of(contract("lakes", "1.0.0", COLUMNS)), "anna");
+        assertThat(contracts.revert("rivers", first, "web").orElseThrow().contracts())
+                .containsEntry("rivers", first)
+                .containsKey("lakes");
+        assertThatThrownBy(() -> contracts.revert("lakes", first, "web")).hasMessageContaining("never had");
+    }
+
+    @Test
+    void losesAnEditOnlyWhenAskedTo() throws IOException {
+        List<Document> stale = List.of(contract("rivers", "3.0.0", COLUMNS));
+        contracts.apply(List.of(contract("rivers", "1.0.0", COLUMNS)), "anna");
+        contracts.edit("rivers", "web", editor -> editor.column("level").put("businessName", "Уровень"));
+        contracts.edit("rivers", "web", editor -> editor.column("day").remove("required"));
+        contracts.apply(List.of(contract("lakes", "1.0.0", COLUMNS)), "anna");
+
+        assertThatThrownBy(() -> contracts.apply(stale, "anna"))
+                .hasMessageContainingAll("level businessName: Уровень", "day required is removed", "--overwrite");
+        assertThat(contracts.overwriting().apply(stale, "anna")).isPresent();
+        contracts.undo("anna");
+        assertThatThrownBy(() -> contracts.apply(stale, "anna")).hasMessageContaining("--overwrite");
+
+        String merged = "{name: level, businessName: Уровень, logicalType: string}, {name: day, logicalType: date}";
+        assertThat(contracts.apply(List.of(contract("rivers", "2.0.0", merged)), "anna"))
+                .isPresent();
+        assertThat(contracts.apply(stale, "anna")).isPresent();
+    }
 }

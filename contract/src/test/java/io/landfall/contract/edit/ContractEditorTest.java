@@ -1,4 +1,4 @@
-package io.landfall.contract.store;
+package io.landfall.contract.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,10 +6,11 @@ import io.landfall.contract.answer.LastingAnswers.Alias;
 import io.landfall.contract.dataset.ContractReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class AliasEditorTest {
+class ContractEditorTest {
     private static final String HEAD = """
             # 📦 Продажи
             apiVersion: v3.1.0
@@ -39,16 +40,17 @@ class AliasEditorTest {
                 List.of(HEAD + column.indent(2), "\uFEFF" + (HEAD + column.indent(2)).replace("\n", "\r\n"))) {
             String sql = "\n--- # sql\nCREATE VIEW valid AS SELECT * FROM rows; -- a: b: {\n";
             byte[] before = (yaml + sql).getBytes(StandardCharsets.UTF_8);
-            byte[] added = new AliasEditor(before).with(alias);
-            byte[] removed = new AliasEditor(added).without(alias);
+            byte[] added = edited(before, editor -> editor.addAlias(alias.column(), alias.header()));
+            byte[] removed = edited(added, editor -> editor.removeAlias(alias.column(), alias.header()));
 
             assertThat(aliases(added)).contains(alias.header()).containsAll(aliases(before));
             assertThat(new String(added, StandardCharsets.UTF_8))
                     .contains("# 📦 Продажи", "# why")
                     .endsWith(sql);
-            assertThat(new AliasEditor(added).with(alias)).isEqualTo(added);
+            assertThat(edited(added, editor -> editor.addAlias(alias.column(), alias.header())))
+                    .isEqualTo(added);
             assertThat(aliases(removed)).isEqualTo(aliases(before));
-            assertThat(aliases(new AliasEditor(removed).without(new Alias("total", "old"))))
+            assertThat(aliases(edited(removed, editor -> editor.removeAlias("total", "old"))))
                     .isEmpty();
         }
     }
@@ -63,11 +65,12 @@ class AliasEditorTest {
             })
     void addsAFilePatternToTheDeclaredOrDefaultOnes(String properties) {
         byte[] before = (HEAD + BLOCK.indent(2) + properties).getBytes(StandardCharsets.UTF_8);
-        byte[] added = new AliasEditor(before).withPattern("**.ods");
+        byte[] added = edited(before, editor -> editor.addPattern("**.ods"));
 
         assertThat(patterns(added)).contains("**.ods").containsAll(patterns(before));
-        assertThat(new AliasEditor(added).withPattern("**.ods")).isEqualTo(added);
-        assertThat(patterns(new AliasEditor(added).withoutPattern("**.ods"))).isEqualTo(patterns(before));
+        assertThat(edited(added, editor -> editor.addPattern("**.ods"))).isEqualTo(added);
+        assertThat(patterns(edited(added, editor -> editor.removePattern("**.ods"))))
+                .isEqualTo(patterns(before));
     }
 
     private static List<String> patterns(byte[] document) {
@@ -79,5 +82,11 @@ class AliasEditorTest {
                 .reading()
                 .aliases()
                 .getOrDefault("total", List.of());
+    }
+
+    private static byte[] edited(byte[] document, Consumer<ContractEditor> edit) {
+        ContractEditor editor = new ContractEditor(document);
+        edit.accept(editor);
+        return editor.document();
     }
 }
