@@ -4,6 +4,7 @@
 @param Texts texts
 @param Person person
 @param String title
+@param List<String> assets = java.util.List.of()
 @param gg.jte.Content content
 <!doctype html>
 <html lang="${texts.language()}">
@@ -15,6 +16,13 @@
   <link rel="icon" href="/assets/icon.svg">
   <link rel="stylesheet" href="/assets/page.css">
   <script src="/assets/page.js" defer></script>
+  @for(String asset : assets)
+    @if(asset.endsWith(".css"))
+      <link rel="stylesheet" href="/assets/${asset}">
+    @else
+      <script src="/assets/${asset}" defer></script>
+    @endif
+  @endfor
 </head>
 <body class="${person.role().word()}">
   <a class="skip" href="#content">${texts.get("skip")}</a>

@@ -11,12 +11,15 @@ import java.util.Locale;
 import java.util.MissingResourceException;
 import java.util.ResourceBundle;
 
-/** What people read on pages, in chats and in mails, in one language. */
+/**
+ * What people read on pages, in chats and in mails, in one language. A key {@code area.name} that the bundle
+ * {@code texts} lacks is looked up in the bundle {@code area}.
+ */
 public final class Texts {
     /** Languages that there are texts in; the first one stands for all others. */
     public static final List<String> LANGUAGES = List.of("en", "ru");
 
-    private static final String BUNDLE = "io.landfall.bot.text.texts";
+    private static final String BUNDLES = "io.landfall.bot.text.";
     private static final int KILO = 1024;
     private static final double MILLIS = 1000.0;
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern(
@@ -28,8 +31,14 @@ public final class Texts {
 
     private Texts(String language) {
         this.locale = Locale.forLanguageTag(language);
-        this.bundle = ResourceBundle.getBundle(
-                BUNDLE, locale, ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
+        this.bundle = bundle("texts", locale);
+    }
+
+    private static ResourceBundle bundle(String name, Locale locale) {
+        return ResourceBundle.getBundle(
+                BUNDLES + name,
+                locale,
+                ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
     }
 
     /** The texts in a language, by its tag, such as {@code ru} or {@code en-GB}. */
@@ -45,7 +54,7 @@ public final class Texts {
 
     /** A text; what stands in it is filled in, with the plurals of the language. */
     public String get(String key, Object... values) {
-        String text = bundle.getString(key);
+        String text = (bundle.containsKey(key) ? bundle : bundle(key.split("\\.", 2)[0], locale)).getString(key);
         return values.length == 0 ? text : new MessageFormat(text, locale).format(values);
     }
 

@@ -10,6 +10,8 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,10 +19,9 @@ import org.slf4j.LoggerFactory;
 public final class WebServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
     private static final long LONGEST_FORM = 16L << 20;
-    private static final Map<String, ContentType> ASSETS = Map.of(
-            "page.css", ContentType.TEXT_CSS,
-            "page.js", ContentType.TEXT_JS,
-            "icon.svg", ContentType.IMAGE_SVG);
+    private static final Pattern ASSET = Pattern.compile("[a-z0-9][a-z0-9.-]*\\.([a-z]+)");
+    private static final Map<String, ContentType> ASSET_TYPES =
+            Map.of("css", ContentType.TEXT_CSS, "js", ContentType.TEXT_JS, "svg", ContentType.IMAGE_SVG);
 
     private final Javalin server;
 
@@ -58,14 +59,16 @@ public final class WebServer implements AutoCloseable {
 
     private static void asset(Context context) throws IOException {
         String name = context.pathParam("name");
-        Optional<ContentType> type = Optional.ofNullable(ASSETS.get(name));
+        Optional<ContentType> type =
+                Optional.of(ASSET.matcher(name)).filter(Matcher::matches).map(asset -> ASSET_TYPES.get(asset.group(1)));
         if (type.isEmpty()) {
             context.status(HttpStatus.NOT_FOUND);
             return;
         }
         try (InputStream content = WebServer.class.getResourceAsStream(name)) {
             if (content == null) {
-                throw new IOException(name + " is missing in the jar");
+                context.status(HttpStatus.NOT_FOUND);
+                return;
             }
             context.contentType(type.get()).header("Cache-Control", "no-cache").result(content.readAllBytes());
         }

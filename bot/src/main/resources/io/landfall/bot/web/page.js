@@ -17,42 +17,114 @@ function showTimes(page) {
   });
 }
 
-/** Makes one element's content like another's. What did not change stays, as somebody may be using it. */
-function renew(shown, fresh) {
-  const nodes = [...fresh.childNodes];
-  [...shown.childNodes].slice(nodes.length).forEach((node) => node.remove());
-  nodes.forEach((node, place) => {
-    const old = shown.childNodes[place];
-    if (!old) {
-      shown.append(node);
-    } else if (!old.cloneNode(false).isEqualNode(node.cloneNode(false))) {
-      old.replaceWith(node);
-    } else if (!node.dataset?.load) {
-      renew(old, node);
-    }
-  });
+/** What identifies a node among its siblings. Attributes are used, since the fields of a form hide its properties. */
+function keyOf(node) {
+  const names = ["id", "data-key", "data-keep", "data-load", "data-send", "data-post", "name", "type"];
+  return JSON.stringify([node.nodeName, ...names.map((name) => node.getAttribute?.(name))]);
 }
 
-/** Shows in an element what an address answers. */
+/** Whether a field has the cursor, or a value that is not sent yet. */
+function isInUse(node) {
+  return node.matches("input, textarea, select") && (node === document.activeElement || edited.has(node));
+}
+
+const edited = new WeakSet();
+document.addEventListener("input", (event) => edited.add(event.target));
+
+/** Buttons and forms whose command has no result yet. */
+const sending = new WeakSet();
+
+function renewNode(old, fresh) {
+  if (old.nodeType !== Node.ELEMENT_NODE) {
+    if (old.nodeValue !== fresh.nodeValue) {
+      old.nodeValue = fresh.nodeValue;
+    }
+    return;
+  }
+  if (old.matches("[data-keep], [data-load]") || isInUse(old) || sending.has(old)) {
+    return;
+  }
+  for (const name of new Set([...old.getAttributeNames(), ...fresh.getAttributeNames()])) {
+    const value = fresh.getAttribute(name);
+    if (name === "open" || value === old.getAttribute(name)) {
+      continue;
+    }
+    if (value === null) {
+      old.removeAttribute(name);
+    } else {
+      old.setAttribute(name, value);
+    }
+  }
+  renew(old, fresh);
+}
+
+/** Like keyOf. A plain wrapper is known by its first field, so that no new sibling takes its place. */
+function placeOf(node) {
+  const field = node.matches?.(":not([id], [data-key], [data-keep], [data-load])")
+    && node.querySelector("[data-keep], [data-load], input, textarea, select");
+  return keyOf(node) + (field ? keyOf(field) : "");
+}
+
+/** Finds the old node for each new one, and removes the old ones that are left. */
+function pair(shown, fresh) {
+  const pairs = [...fresh.childNodes].map((node) => [undefined, node]);
+  let left = [...shown.childNodes];
+  for (const identify of [placeOf, keyOf]) {
+    const unused = new Map();
+    for (const node of left) {
+      const key = identify(node);
+      unused.set(key, unused.get(key) ?? []).get(key).push(node);
+    }
+    pairs.forEach((each) => { each[0] ??= unused.get(identify(each[1]))?.shift(); });
+    left = [...unused.values()].flat();
+  }
+  left.forEach((node) => node.remove());
+  return pairs;
+}
+
+/** Makes one element's content like another's. The node with the cursor is never moved: it would lose it. */
+function renew(shown, fresh) {
+  const pairs = pair(shown, fresh);
+  let next = shown.firstChild;
+  for (const [old, node] of pairs) {
+    while (old?.nodeType === Node.ELEMENT_NODE && next?.nodeType === Node.TEXT_NODE) {
+      next = next.nextSibling; // moving an element would reset how far it is scrolled; the text is moved later
+    }
+    if (old && (old === next || old.contains(document.activeElement))) {
+      next = old.nextSibling;
+    } else {
+      shown.insertBefore(old ?? node, next);
+    }
+    if (old) {
+      renewNode(old, node);
+    }
+  }
+}
+
+/** Shows in an element what an address answers. Content with data-etag is only sent again if that has changed. */
+const newestLoad = new WeakMap();
 async function load(element, address) {
-  const answer = await fetch(address).catch(() => undefined);
-  if (answer?.ok) {
-    const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+  const etag = element.querySelector("[data-etag]")?.dataset.etag;
+  const asked = fetch(address, { headers: etag ? { "If-None-Match": etag } : {} });
+  newestLoad.set(element, asked);
+  const text = await asked.then((answer) => answer.ok && answer.text()).catch(() => undefined);
+  if (text && newestLoad.get(element) === asked) {
+    const page = new DOMParser().parseFromString(text, "text/html");
     showTimes(page);
     renew(element, page.getElementById("content"));
+    document.dispatchEvent(new Event("renewed"));
   }
 }
 
 /** The address of a failed download must not be loaded again: that would run its query. */
 const isFailure = /^\/tables\/.|\/workbook$/.test(location.pathname);
 
-/** Loads what the page shows again, unless somebody is writing in it. */
+/** Loads what the page shows again. */
 async function refresh() {
-  if (document.querySelector("#rejects, #content :is(input, textarea):focus") || isFailure) {
-    return;
+  if (!isFailure && !document.getElementById("rejects")) {
+    await load(document.getElementById("content"), location.href);
+    loadParts();
   }
-  await load(document.getElementById("content"), location.href);
-  loadParts();
 }
 
 /** Parts of a page that take longer are loaded behind it. */
@@ -118,7 +190,9 @@ document.addEventListener("click", async (event) => {
     return;
   }
   button.disabled = true;
+  sending.add(button);
   const isDone = await command(button.dataset.post, body);
+  sending.delete(button);
   button.disabled = false;
   if (isDone && button.dataset.then) {
     location.assign(button.dataset.then);
@@ -134,11 +208,20 @@ document.addEventListener("submit", async (event) => {
     return;
   }
   event.preventDefault();
-  const body = new URLSearchParams(new FormData(form));
-  const controls = [...form.elements];
+  const body = new URLSearchParams(new FormData(form, event.submitter));
+  const controls = [...form.elements].filter((control) => !control.disabled);
   controls.forEach((control) => { control.disabled = true; });
-  await command(address, body);
+  sending.add(form);
+  const isDone = await command(address, body);
+  sending.delete(form);
   controls.forEach((control) => { control.disabled = false; });
+  if (isDone) {
+    controls.forEach((control) => edited.delete(control));
+    form.dispatchEvent(new Event("done", { bubbles: true }));
+    if (form.hasAttribute("data-then")) {
+      location.assign(form.getAttribute("data-then"));
+    }
+  }
   refresh();
 });
 

@@ -6,32 +6,50 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class TextsTest {
     private static final Texts ENGLISH = Texts.in("en-GB");
     private static final Texts RUSSIAN = Texts.in("ru");
     private static final Pattern PLACE = Pattern.compile("\\{(\\d)");
 
-    @Test
-    void hasEachTextOnceInEachLanguageWithTheSameValues() throws IOException {
-        Properties english = load("en");
-        Properties russian = load("ru");
+    static List<String> bundles() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("src/main/resources/io/landfall/bot/text"))) {
+            return files.map(file -> file.getFileName().toString().split("_", 2)[0])
+                    .distinct()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("bundles")
+    void hasEachTextOnceInEachLanguageWithTheSameValues(String bundle) throws IOException {
+        Properties english = load(bundle, "en");
+        Properties russian = load(bundle, "ru");
         assertThat(russian.stringPropertyNames()).isEqualTo(english.stringPropertyNames());
         for (String key : english.stringPropertyNames()) {
+            assertThat(RUSSIAN.get(key))
+                    .as("%s is found, and in no other bundle", key)
+                    .isEqualTo(russian.getProperty(key));
             assertThat(places(russian.getProperty(key))).as(key).isEqualTo(places(english.getProperty(key)));
         }
     }
 
-    private static Properties load(String language) throws IOException {
+    private static Properties load(String bundle, String language) throws IOException {
         Properties texts = new Properties() {
             @Override
             public synchronized Object put(Object key, Object text) {
@@ -42,7 +60,7 @@ class TextsTest {
             }
         };
         try (Reader reader = new InputStreamReader(
-                Objects.requireNonNull(Texts.class.getResourceAsStream("texts_" + language + ".properties")),
+                Objects.requireNonNull(Texts.class.getResourceAsStream(bundle + "_" + language + ".properties")),
                 StandardCharsets.UTF_8)) {
             texts.load(reader);
         }
