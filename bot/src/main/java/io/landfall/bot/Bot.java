@@ -111,7 +111,22 @@ final class Bot implements AutoCloseable {
     private final Digests digests;
     private final WaitingFiles waitingFiles;
     private final Mails mails;
-    private final String webHost;
+    private final BotSettings settings;
+    private final Datasets datasets;
+    private final LastSeen lastSeen;
+    private final Persons persons;
+    private final CommandRecords records;
+    private final PendingCommands pending;
+    private final OpenQuestions questions;
+    private final PausedDatasets paused;
+    private final Reports reports;
+    private final Visitors visitors;
+    private final InboxFolder inbox;
+    private final PageChanges changes;
+    private final WebCommands webCommands;
+    private final WebHdfsFiles hdfs;
+    private final FileNotifier fileNotifier;
+
     private volatile String name = "";
     private final TakeEvents takeEvents;
     private final AnswerUpdates answerUpdates;
@@ -123,20 +138,43 @@ final class Bot implements AutoCloseable {
     Bot(Database database, BotSettings settings, Clock clock) {
         this.database = database;
         this.clock = clock;
-        this.webHost = settings.webHost();
+        this.settings = settings;
         this.messages = new OutgoingMessages(settings.language(), clock, toSend);
         this.chats = new Chats(settings.chats(), clock);
-        Datasets datasets = new Datasets(database);
+        this.datasets = new Datasets(database);
         this.deliveries = new ReportDeliveries(messages, events, datasets, clock);
         this.mails = new Mails(database, settings.mail(), new OutboxDocuments(settings.outbox()), clock);
-        LastSeen lastSeen = new LastSeen();
-        Persons persons = new Persons(settings.allowed(), clock);
-        CommandRecords records = new CommandRecords(clock);
-        PendingCommands pending = new PendingCommands(messages, events, records, clock);
+        this.lastSeen = new LastSeen();
+        this.persons = new Persons(settings.allowed(), clock);
+        this.records = new CommandRecords(clock);
+        this.pending = new PendingCommands(messages, events, records, clock);
         this.digests = new Digests(database, files, datasets, chats, messages);
-        OpenQuestions questions = new OpenQuestions(datasets, chats, messages);
-        PausedDatasets paused = new PausedDatasets();
-        Reports reports = new Reports();
+        this.questions = new OpenQuestions(datasets, chats, messages);
+        this.paused = new PausedDatasets();
+        this.reports = new Reports();
+
+        this.visitors = new Visitors(database, persons, messages, settings.webAddress(), settings.here(), clock);
+        this.commands = chatCommands();
+        this.rejectsButton = new RejectsButton(files, pending, messages);
+        this.inbox = new InboxFolder(settings.inbox(), settings.sentinel());
+        this.sentFiles = new SentFiles(database, datasets, messages, records, inbox);
+
+        this.changes = new PageChanges(clock);
+        this.webCommands = new WebCommands(database, events, records, clock);
+        this.hdfs = WebHdfsFiles.at(settings.webHdfs(), settings.hdfs());
+        this.watchDatasets = new WatchDatasets(database, hdfs, events, files, clock);
+
+        this.fileNotifier =
+                new FileNotifier(files, digests, questions, datasets, chats, messages, settings.eraseAfter());
+        this.waitingFiles = new WaitingFiles(database, files, inbox, fileNotifier);
+
+        this.pages = webFeatures();
+        this.takeEvents = new TakeEvents(database, lastSeen, reactions(), clock);
+        Commands words = new Commands(commands, buttons(), sentFiles, messages, records, () -> name);
+        this.answerUpdates = new AnswerUpdates(database, persons, records, words, messages, chats, clock);
+    }
+
+    private List<BotCommand> chatCommands() {
         List<BotCommand> explained = new ArrayList<>(List.of(
                 new StartCommand(datasets, chats),
                 new BotStatusCommand(files, new Mounts(), new Services(), paused, lastSeen, clock),
@@ -145,13 +183,13 @@ final class Bot implements AutoCloseable {
                 new ReportCommand(datasets, messages, pending, clock),
                 new MessagesCommand(datasets, chats, messages),
                 new LanguageCommand(messages)));
-        Visitors visitors = new Visitors(database, persons, messages, settings.webAddress(), settings.here(), clock);
-        explained.addAll(operatingCommands(datasets, pending, persons, records));
+
+        explained.addAll(operatingCommands());
         explained.add(visitors);
-        this.commands = withHelp(explained);
-        this.rejectsButton = new RejectsButton(files, pending, messages);
-        InboxFolder inbox = new InboxFolder(settings.inbox(), settings.sentinel());
-        this.sentFiles = new SentFiles(database, datasets, messages, records, inbox);
+        return withHelp(explained);
+    }
+
+    private List<ButtonAction> buttons() {
         List<ButtonAction> buttons = new ArrayList<>(List.of(
                 sentFiles,
                 rejectsButton,
@@ -163,11 +201,11 @@ final class Bot implements AutoCloseable {
                 new AcceptButton(pending, messages),
                 new PersonButton(persons, records, messages)));
         buttons.addAll(withButtons(commands));
-        PageChanges changes = new PageChanges(clock);
-        WebCommands webCommands = new WebCommands(database, events, records, clock);
-        WebHdfsFiles hdfs = WebHdfsFiles.at(settings.webHdfs(), settings.hdfs());
-        this.watchDatasets = new WatchDatasets(database, hdfs, events, files, clock);
-        this.pages = List.of(
+        return buttons;
+    }
+
+    private List<WebFeature> webFeatures() {
+        return List.of(
                 visitors,
                 changes,
                 webCommands,
@@ -181,10 +219,10 @@ final class Bot implements AutoCloseable {
                 new TablePages(settings.rows()),
                 new ReportPages(database, reports, datasets, new OutboxDocuments(settings.outbox()), webCommands),
                 new SystemPage(database, clock, settings.tools(), messages, mails, webCommands));
-        FileNotifier fileNotifier =
-                new FileNotifier(files, digests, questions, datasets, chats, messages, settings.eraseAfter());
-        this.waitingFiles = new WaitingFiles(database, files, inbox, fileNotifier);
-        List<EventReaction> reactions = List.of(
+    }
+
+    private List<EventReaction> reactions() {
+        return List.of(
                 changes,
                 webCommands,
                 datasets,
@@ -196,9 +234,6 @@ final class Bot implements AutoCloseable {
                 new CommandResultNotifier(pending, paused),
                 reports,
                 records);
-        this.takeEvents = new TakeEvents(database, lastSeen, reactions, clock);
-        Commands words = new Commands(commands, buttons, sentFiles, messages, records, () -> name);
-        this.answerUpdates = new AnswerUpdates(database, persons, records, words, messages, chats, clock);
     }
 
     private static List<BotCommand> withHelp(List<BotCommand> explained) {
@@ -207,8 +242,7 @@ final class Bot implements AutoCloseable {
         return all;
     }
 
-    private List<BotCommand> operatingCommands(
-            Datasets datasets, PendingCommands pending, Persons persons, CommandRecords records) {
+    private List<BotCommand> operatingCommands() {
         List<BotCommand> operating = new ArrayList<>(JobCommand.all(datasets, pending));
         operating.addAll(DeploymentCommand.all(pending));
         operating.add(new BotDeploymentsCommand(new Deployments()));
@@ -246,7 +280,7 @@ final class Bot implements AutoCloseable {
 
     /** Serves the pages on a port; 0 for any free one. */
     WebServer pages(int port) {
-        return new WebServer(pages, webHost, port);
+        return new WebServer(pages, settings.webHost(), port);
     }
 
     /** The messages that people see. */

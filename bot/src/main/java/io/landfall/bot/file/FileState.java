@@ -285,6 +285,13 @@ record FileState(
         return question().filter(any -> !wentOn());
     }
 
+    /** Who sent it, if that is known. */
+    Optional<String> sender() {
+        return validated
+                .flatMap(EventData.FileValidated::sender)
+                .or(() -> failed.flatMap(EventData.FileFailed::sender));
+    }
+
     /** How it was read. */
     Optional<FileReading> reading() {
         return validated

@@ -23,6 +23,7 @@ final class ColumnsParser {
             ReadingRulesParser.PERCENT,
             FROM_NAME,
             ReadingRulesParser.FROM_SHEET,
+            SendersParser.FROM_SENDER,
             ColumnPositionsParser.POSITION,
             CompanionLimitsParser.MINIMUM_FROM,
             CompanionLimitsParser.MAXIMUM_FROM,
@@ -136,6 +137,13 @@ final class ColumnsParser {
     private Optional<String> fromName(CustomProperties properties) {
         JsonPointer sheet = properties.value(ReadingRulesParser.FROM_SHEET);
         Optional<String> ofFile = fromName(properties.value(FROM_NAME));
+        JsonPointer sender = properties.value(SendersParser.FROM_SENDER);
+        if (document.at(sender).asBoolean()) {
+            if (ofFile.isPresent() || !document.at(sheet).isMissingNode()) {
+                problems.value(sender, "contradicts the value from a name; leave one of them out");
+            }
+            return Optional.of("(.*)");
+        }
         if (document.at(sheet).isMissingNode()) {
             return ofFile;
         }

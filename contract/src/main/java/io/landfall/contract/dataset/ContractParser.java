@@ -2,6 +2,7 @@ package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.sender.Senders;
 import io.landfall.contract.source.TopicSource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +26,7 @@ final class ContractParser {
     private static final Set<String> PROPERTIES = Stream.of(
                     Set.of(FORMAT, SHEET, ROWS, CSV, PREPROCESS, REPORT, ContractSqlParser.READS),
                     Set.of(ReadingRulesParser.READING, ReadingRulesParser.OPEN, ReadingRulesParser.UNPIVOT),
+                    Set.of(SendersParser.SENDERS, OverviewColumns.PROPERTY),
                     ArrivalRulesParser.PROPERTIES,
                     FileRulesParser.PROPERTIES)
             .flatMap(Set::stream)
@@ -78,6 +80,14 @@ final class ContractParser {
                     "has a landfall.window, which sees rows before SQL changes them; declare it in another contract for the"
                             + " same topic, without SQL");
         }
+        Senders senders = SendersParser.read(
+                document, problems, properties.value(SendersParser.SENDERS), columns, reading.fromSender());
+        OverviewColumns overview = OverviewColumns.read(
+                document,
+                problems,
+                properties.value(OverviewColumns.PROPERTY),
+                columns,
+                arrival.publish().month());
         if (!problems.none()) {
             throw new InvalidContractException(problems.inOrder());
         }
@@ -95,7 +105,9 @@ final class ContractParser {
                 steps,
                 allSql,
                 report,
-                reading.rules());
+                reading.rules(),
+                senders,
+                overview);
     }
 
     private static String id(ContractDocument document, ContractProblems problems) {

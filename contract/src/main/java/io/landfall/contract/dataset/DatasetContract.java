@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.sender.Senders;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,8 @@ import java.util.Optional;
  * @param sql what goes over the typed rows after these steps
  * @param report the report for the dataset's files
  * @param reading how far files may differ from all this
+ * @param senders who sends its files
+ * @param overview what it is summed up by
  */
 public record DatasetContract(
         String dataset,
@@ -37,12 +40,49 @@ public record DatasetContract(
         List<PreprocessStep> preprocess,
         Optional<ContractSql> sql,
         Optional<ReportBinding> report,
-        ReadingRules reading) {
+        ReadingRules reading,
+        Senders senders,
+        OverviewColumns overview) {
 
     /** Copies the lists. */
     public DatasetContract {
         columns = List.copyOf(columns);
         preprocess = List.copyOf(preprocess);
+    }
+
+    /** A contract without senders. */
+    public DatasetContract(
+            String dataset,
+            String title,
+            String version,
+            String sha256,
+            ArrivalRules arrival,
+            FileFormat format,
+            Optional<String> place,
+            CsvDialect csv,
+            List<Column> columns,
+            FileRules fileRules,
+            List<PreprocessStep> preprocess,
+            Optional<ContractSql> sql,
+            Optional<ReportBinding> report,
+            ReadingRules reading) {
+        this(
+                dataset,
+                title,
+                version,
+                sha256,
+                arrival,
+                format,
+                place,
+                csv,
+                columns,
+                fileRules,
+                preprocess,
+                sql,
+                report,
+                reading,
+                Senders.NONE,
+                OverviewColumns.NONE);
     }
 
     /** A contract that reads only what it declares. */
@@ -123,7 +163,9 @@ public record DatasetContract(
                 preprocess,
                 sql,
                 report,
-                reading);
+                reading,
+                senders,
+                overview);
     }
 
     /** The same contract for a file that is written in another way. */
@@ -142,7 +184,9 @@ public record DatasetContract(
                 preprocess,
                 sql,
                 report,
-                reading);
+                reading,
+                senders,
+                overview);
     }
 
     /** The index of the column with a name. */

@@ -24,7 +24,6 @@ final class DeliveryRulesParser {
     private static final String FILES = "landfall.files";
     private static final String LARGEST = "landfall.largestFile";
     private static final Set<String> OURS = Set.of(FILES, LARGEST);
-    private static final ExpectedFiles ANY = new ExpectedFiles("**", 1, "");
 
     private final ContractDocument document;
     private final ContractProblems problems;
@@ -79,8 +78,8 @@ final class DeliveryRulesParser {
         List<ExpectedFiles> expected = files.stream().map(this::files).toList();
         String text = document.scalar(time.appendProperty("value")).orElse("");
         try {
-            return Optional.of(
-                    DeliveryRules.of(every(), latency(), text, expected.isEmpty() ? List.of(ANY) : expected));
+            return Optional.of(DeliveryRules.of(
+                    every(), latency(), text, expected.isEmpty() ? List.of(ExpectedFiles.ANY) : expected));
         } catch (DateTimeException | IllegalArgumentException e) {
             problems.value(
                     time.appendProperty("value"),

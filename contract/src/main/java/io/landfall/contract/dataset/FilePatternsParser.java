@@ -8,8 +8,7 @@ import java.util.regex.PatternSyntaxException;
 
 /** Parses {@code landfall.filePattern} and {@code landfall.exclude}. */
 final class FilePatternsParser {
-    private final ContractDocument document;
-    private final ContractProblems problems;
+
     private final List<String> include;
     private final List<String> exclude;
 
@@ -19,11 +18,10 @@ final class FilePatternsParser {
             JsonPointer include,
             JsonPointer exclude,
             FileFormat format) {
-        this.document = document;
-        this.problems = problems;
-        List<String> declared = globs(include);
+
+        List<String> declared = globs(document, problems, include);
         this.include = document.at(include).isMissingNode() ? format.patterns() : declared;
-        this.exclude = globs(exclude);
+        this.exclude = globs(document, problems, exclude);
     }
 
     /** Parses the globs at two pointers. If none is declared to be included, the usual file names of the format are. */
@@ -72,14 +70,15 @@ final class FilePatternsParser {
         });
     }
 
-    private List<String> globs(JsonPointer place) {
+    /** Parses one glob or a list of them. */
+    static List<String> globs(ContractDocument document, ContractProblems problems, JsonPointer place) {
         if (document.at(place).isTextual()) {
-            return List.of(glob(place));
+            return List.of(glob(document, problems, place));
         }
         List<String> globs = new ArrayList<>();
         for (int i = 0; i < document.at(place).size(); i++) {
             JsonPointer each = place.appendIndex(i);
-            String glob = glob(each);
+            String glob = glob(document, problems, each);
             if (globs.contains(glob)) {
                 problems.value(each, MessageExcerpt.quoted(glob) + " stands in the list twice");
             }
@@ -88,7 +87,7 @@ final class FilePatternsParser {
         return globs;
     }
 
-    private String glob(JsonPointer place) {
+    private static String glob(ContractDocument document, ContractProblems problems, JsonPointer place) {
         String glob = document.text(place).orElse("");
         try {
             Glob.of(glob);

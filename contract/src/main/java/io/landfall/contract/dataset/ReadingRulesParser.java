@@ -28,6 +28,7 @@ final class ReadingRulesParser {
     private final Map<String, Percent> percents = new HashMap<>();
     private final Map<String, String> owners = new HashMap<>();
     private final List<String> fromSheet = new ArrayList<>();
+    private final Map<String, JsonPointer> fromSender = new HashMap<>();
     private Optional<ReadingRules.Unpivot> unpivot = Optional.empty();
 
     /** Rows from APIs and topics are strict by default, since no person writes them. */
@@ -49,6 +50,9 @@ final class ReadingRulesParser {
         }
         if (!document.at(properties.value(FROM_SHEET)).isMissingNode()) {
             fromSheet.add(column.name());
+        }
+        if (document.at(properties.value(SendersParser.FROM_SENDER)).asBoolean()) {
+            fromSender.put(column.name(), properties.value(SendersParser.FROM_SENDER));
         }
         List<String> names = texts(properties.value(ALIASES));
         for (String name : names) {
@@ -90,6 +94,11 @@ final class ReadingRulesParser {
             problems.value(place, "must name two columns of the schema that have no position and no value from a name");
         }
         unpivot = Optional.of(new ReadingRules.Unpivot(period, value));
+    }
+
+    /** Where columns declare that they hold the sender, by their names. */
+    Map<String, JsonPointer> fromSender() {
+        return fromSender;
     }
 
     ReadingRules rules() {

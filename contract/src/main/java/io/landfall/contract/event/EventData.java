@@ -21,19 +21,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The data of events, with one record per event type. The JSON Schemas are in {@code schema/event/<type>.json}. A text
+ * The data of events, with one record per event type. The members are described in {@code schema/event/<type>.json}. A text
  * for people is English; {@code coded} beside it is the same as a {@link Message}, for readers in any language. Constructors
  * take either of them, and shorten what is too long for an event.
  */
 public sealed interface EventData {
 
-    /**
-     * See {@link EventType#FILE_ARRIVED}.
-     *
-     * @param file the generation; for a waiting file the one that it will probably get
-     * @param state whether processing has started
-     * @param waitingFor what is missing, for people; empty if the file is accepted
-     */
+    /** See {@link EventType#FILE_ARRIVED}. */
     record FileArrived(
             FileRef file,
             long bytes,
@@ -93,26 +87,13 @@ public sealed interface EventData {
         WAITING
     }
 
-    /**
-     * See {@link EventType#FILE_LANDED}.
-     *
-     * @param rawPath folder of the copy below the HDFS root
-     * @param ranges number of ranges that it was split into
-     */
+    /** See {@link EventType#FILE_LANDED}. */
     record FileLanded(FileRef file, long bytes, String sha256, String rawPath, int ranges) implements EventData {}
 
     /** See {@link EventType#FILE_PROGRESS}. */
     record FileProgress(FileRef file, int rangesDone, int ranges, long rowsRead) implements EventData {}
 
-    /**
-     * See {@link EventType#FILE_VALIDATED}.
-     *
-     * @param rejectsByRule quarantined rows by the first rule that each breaks; at most the 1,000 most frequent rules,
-     *     and the sum of the others as {@code :other-rules}
-     * @param firstRejects the first quarantined rows, at most three
-     * @param notes notes for the sender of a valid file, such as missing optional columns
-     * @param reading how it was read
-     */
+    /** See {@link EventType#FILE_VALIDATED}. */
     record FileValidated(
             FileRef file,
             RowCounts rows,
@@ -123,7 +104,8 @@ public sealed interface EventData {
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
             List<Message> codedNotes,
 
-            Optional<FileReading> reading)
+            Optional<FileReading> reading,
+            Optional<String> sender)
             implements EventData {
 
         public FileValidated {
@@ -138,16 +120,23 @@ public sealed interface EventData {
                 RowCounts rows,
                 Map<String, Long> rejectsByRule,
                 List<RejectedLine> firstRejects,
+                List<String> notes,
+                List<Message> codedNotes,
+                Optional<FileReading> reading) {
+            this(file, rows, rejectsByRule, firstRejects, notes, codedNotes, reading, Optional.empty());
+        }
+
+        public FileValidated(
+                FileRef file,
+                RowCounts rows,
+                Map<String, Long> rejectsByRule,
+                List<RejectedLine> firstRejects,
                 List<String> notes) {
             this(file, rows, rejectsByRule, firstRejects, notes, List.of(), Optional.empty());
         }
     }
 
-    /**
-     * See {@link EventType#FILE_PREPROCESSED}.
-     *
-     * @param steps names of the applied steps, in order
-     */
+    /** See {@link EventType#FILE_PREPROCESSED}. */
     record FilePreprocessed(FileRef file, long rowsStored, long rowsSkipped, List<String> steps) implements EventData {
 
         public FilePreprocessed {
@@ -155,13 +144,7 @@ public sealed interface EventData {
         }
     }
 
-    /**
-     * See {@link EventType#FILE_SEALED}.
-     *
-     * @param ledgerPath the ledger entry below the HDFS root
-     * @param curated parts with good rows below the HDFS root, at most 1,000; the ledger entry has all
-     * @param quarantine parts with bad rows below the HDFS root, at most 1,000
-     */
+    /** See {@link EventType#FILE_SEALED}. */
     record FileSealed(
             FileRef file,
             RowCounts rows,
@@ -177,15 +160,7 @@ public sealed interface EventData {
         }
     }
 
-    /**
-     * See {@link EventType#FILE_FAILED}.
-     *
-     * @param stage the stage that rejected it, such as {@code landing}
-     * @param reason error code, such as {@code missing-columns}
-     * @param message message for the file's sender
-     * @param question what it waits for, if the reason is {@link Question#REASON}
-     * @param reading how it was read
-     */
+    /** See {@link EventType#FILE_FAILED}. */
     record FileFailed(
             FileRef file,
             String stage,
@@ -193,13 +168,25 @@ public sealed interface EventData {
             String message,
             Message coded,
             Optional<Question> question,
-            Optional<FileReading> reading)
+            Optional<FileReading> reading,
+            Optional<String> sender)
             implements EventData {
 
         public FileFailed {
             message = UntrustedText.message(message);
             coded = coded.beside(message);
             question = question.map(Choices::shortened);
+        }
+
+        public FileFailed(
+                FileRef file,
+                String stage,
+                String reason,
+                String message,
+                Message coded,
+                Optional<Question> question,
+                Optional<FileReading> reading) {
+            this(file, stage, reason, message, coded, question, reading, Optional.empty());
         }
 
         public FileFailed(FileRef file, String stage, String reason, String message, Message coded) {
@@ -215,12 +202,7 @@ public sealed interface EventData {
         }
     }
 
-    /**
-     * See {@link EventType#FILE_CLEARED}.
-     *
-     * @param action {@code archived} or {@code deleted}: as its contract declares
-     * @param detail where it was moved, or why it could not be, for people
-     */
+    /** See {@link EventType#FILE_CLEARED}. */
     record FileCleared(FileRef file, String action, String detail, Message coded) implements EventData {
 
         public FileCleared {
@@ -237,12 +219,7 @@ public sealed interface EventData {
         }
     }
 
-    /**
-     * See {@link EventType#FILE_CORRECTED}.
-     *
-     * @param file the file with the corrected rows
-     * @param notes which rows of which files were corrected, and which were not, for people
-     */
+    /** See {@link EventType#FILE_CORRECTED}. */
     record FileCorrected(
             FileRef file,
             List<String> notes,
@@ -261,13 +238,7 @@ public sealed interface EventData {
         }
     }
 
-    /**
-     * See {@link EventType#FILE_WITHDRAWN}.
-     *
-     * @param file the generation that withdraws all older ones
-     * @param reason who withdrew it and why, for people
-     * @param arrivedAt when the file arrived first: reports that were made since then may contain its rows
-     */
+    /** See {@link EventType#FILE_WITHDRAWN}. */
     record FileWithdrawn(FileRef file, String reason, Instant arrivedAt, Message coded) implements EventData {
 
         public FileWithdrawn {
@@ -284,13 +255,7 @@ public sealed interface EventData {
         }
     }
 
-    /**
-     * See {@link EventType#MOUNT}.
-     *
-     * @param path the watched folder
-     * @param state its new state
-     * @param detail details for people
-     */
+    /** See {@link EventType#MOUNT}. */
     record MountChanged(String path, MountState state, String detail, Message coded) implements EventData {
 
         public MountChanged {
@@ -319,13 +284,7 @@ public sealed interface EventData {
         DEAD
     }
 
-    /**
-     * See {@link EventType#SERVICE}.
-     *
-     * @param service the part that changed, as {@code ./landfall status} names it: {@code job}, {@code report} …
-     * @param state its new state
-     * @param detail what happened and what to do, for people
-     */
+    /** See {@link EventType#SERVICE}. */
     record ServiceChanged(String service, ServiceState state, String detail, Message coded) implements EventData {
 
         public ServiceChanged {
@@ -358,12 +317,7 @@ public sealed interface EventData {
         DOWN
     }
 
-    /**
-     * See {@link EventType#DATASETS}.
-     *
-     * @param contracts number of the set of contracts that is in force
-     * @param datasets all datasets by name, at most 500
-     */
+    /** See {@link EventType#DATASETS}. */
     record DatasetsChanged(int contracts, List<Dataset> datasets) implements EventData {
         private static final int MOST = 500;
 
@@ -396,20 +350,7 @@ public sealed interface EventData {
      */
     record Document(String kind, String path, long bytes, String sha256) {}
 
-    /**
-     * See {@link EventType#REPORT_READY}.
-     *
-     * @param reportId id of the report; the same request gives the same id
-     * @param form the prescribed form
-     * @param file the sealed file that it covers; empty for a report of a period
-     * @param from first day that the report covers
-     * @param to last day that the report covers
-     * @param title title for people
-     * @param fileName what people call its documents, without the ending
-     * @param revision from 1; one more each time that it was made again because a file changed
-     * @param documents documents in the outbox
-     * @param commandId id of the command that requested it, if any
-     */
+    /** See {@link EventType#REPORT_READY}. */
     record ReportReady(
             String reportId,
             String dataset,
@@ -466,34 +407,13 @@ public sealed interface EventData {
         }
     }
 
-    /**
-     * See {@link EventType#REPORT_DELIVERED}.
-     *
-     * @param channel {@code telegram}
-     * @param recipient chat id
-     */
+    /** See {@link EventType#REPORT_DELIVERED}. */
     record ReportDelivered(String reportId, String dataset, String channel, String recipient) implements EventData {}
 
-    /**
-     * See {@link EventType#COMMAND}. The event's id is the command's id.
-     *
-     * @param verb {@code report} (arguments dataset, optional from and to as ISO dates), {@code reprocess},
-     *     {@code pause}, {@code resume}, {@code fail}, {@code verify} or {@code janitor}, as described in
-     *     {@code docs/control.md}, or one of {@link DeploymentVerb}, as described in {@code docs/redeploy.md}
-     * @param arguments the verb's arguments
-     * @param requestedBy the requester, such as {@code telegram:4711}
-     */
+    /** See {@link EventType#COMMAND}. The event's id is the command's id. */
     record Command(String verb, Map<String, String> arguments, String requestedBy) implements EventData {}
 
-    /**
-     * See {@link EventType#COMMAND_RESULT}.
-     *
-     * @param commandId the command's event id
-     * @param outcome result of the command
-     * @param message one line for people
-     * @param verb of the command, from the streaming job
-     * @param dataset that the command named, from the streaming job
-     */
+    /** See {@link EventType#COMMAND_RESULT}. */
     record CommandResult(
             String commandId,
             Outcome outcome,
@@ -539,19 +459,7 @@ public sealed interface EventData {
         FAILED
     }
 
-    /**
-     * See {@link EventType#REDEPLOY_STEP}.
-     *
-     * @param commandId id of the command
-     * @param verb verb of a {@link DeploymentVerb}
-     * @param release the new release
-     * @param parallelism the new parallelism
-     * @param before the previous release
-     * @param parallelismBefore the previous parallelism
-     * @param savepoint path of the savepoint, once it is written
-     * @param message description of this step for people
-     * @param millis milliseconds since the command was accepted
-     */
+    /** See {@link EventType#REDEPLOY_STEP}. */
     record RedeployStep(
             String commandId,
             String verb,

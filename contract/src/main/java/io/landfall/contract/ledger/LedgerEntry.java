@@ -47,6 +47,7 @@ import java.util.TreeMap;
  * @param codedNotes the notes for any language
  * @param layout how the file writes its table; empty if it was read as its contract declares
  * @param answers what people answered for this content of the file, by the ids of the questions
+ * @param sender the name of its sender, if that is known
  */
 public record LedgerEntry(
         FileRef file,
@@ -77,7 +78,9 @@ public record LedgerEntry(
         Optional<TableLayout> layout,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        Map<String, String> answers) {
+        Map<String, String> answers,
+
+        Optional<String> sender) {
     /** Key of the time in {@link #timings()} when the file was found to be complete in the inbox. */
     public static final String ARRIVED = "arrived";
 
@@ -148,7 +151,8 @@ public record LedgerEntry(
                 duplicateOf,
                 List.of(),
                 Optional.empty(),
-                Map.of());
+                Map.of(),
+                Optional.empty());
     }
 
     /** Whether a generation's rows count. */
@@ -281,7 +285,8 @@ public record LedgerEntry(
                 duplicateOf,
                 texts.isEmpty() ? List.of() : codedNotes,
                 copy.isPresent() ? layout : Optional.empty(),
-                copy.isPresent() ? answers : Map.of());
+                copy.isPresent() ? answers : Map.of(),
+                sender);
     }
 
     /** What this generation was closed with. The file waits for the answer as long as it has no newer generation. */
@@ -331,6 +336,7 @@ public record LedgerEntry(
         private Optional<String> duplicateOf = Optional.empty();
         private Optional<TableLayout> layout = Optional.empty();
         private Map<String, String> answers = Map.of();
+        private Optional<String> sender = Optional.empty();
 
         private Builder(UnitRef unit, FileRef file) {
             this.unit = unit;
@@ -408,6 +414,12 @@ public record LedgerEntry(
             return this;
         }
 
+        /** Who sent it. */
+        public Builder sender(Optional<String> name) {
+            sender = name;
+            return this;
+        }
+
         /** The first quarantined rows. */
         public Builder firstRejects(List<RejectedLine> rows) {
             firstRejects = rows;
@@ -481,7 +493,8 @@ public record LedgerEntry(
                     duplicateOf,
                     notes,
                     layout,
-                    answers);
+                    answers,
+                    sender);
         }
     }
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
@@ -23,6 +24,10 @@ import java.util.regex.Pattern;
  * @param files what a delivery consists of
  */
 public record DeliveryRules(ChronoUnit every, int latency, LocalTime by, ZoneId zone, List<ExpectedFiles> files) {
+    /** The periods of a dataset whose contract declares none: months, each due at its end. */
+    public static final DeliveryRules MONTHLY =
+            new DeliveryRules(ChronoUnit.MONTHS, 1, LocalTime.MIDNIGHT, ZoneOffset.UTC, List.of());
+
     private static final Pattern TIME = Pattern.compile("(\\d\\d:\\d\\d) *(\\S*)");
 
     /** Copies the list. */

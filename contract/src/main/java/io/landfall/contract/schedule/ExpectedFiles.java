@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
  * @param sender who sends them, for people; may be empty
  */
 public record ExpectedFiles(String name, int count, String sender) {
+    /** One file of any name. */
+    public static final ExpectedFiles ANY = new ExpectedFiles("**", 1, "");
+
     private static final Pattern DATE = Pattern.compile("\\{([yMd][yMd._-]*)}");
 
     /** The name with the date of a delivery. */

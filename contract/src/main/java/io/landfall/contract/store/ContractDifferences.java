@@ -40,6 +40,12 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
                 || old.sql().filter(sql -> !sql.isSame(now.sql().get())).isPresent()) {
             differences.compatible.add("its SQL is another one");
         }
+        if (!old.senders().all().equals(now.senders().all())) {
+            differences.compatible.add("it has other senders");
+        }
+        if (old.columns().equals(now.columns()) && !old.overview().equals(now.overview())) {
+            differences.compatible.add("it is summed up by other columns");
+        }
         if (!old.report().equals(now.report()) || !old.title().equals(now.title())) {
             differences.compatible.add("its title or report is another one");
         }
@@ -54,7 +60,7 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
             if (successor == null) {
                 breaking.add(column.name() + " is gone");
             } else {
-                column(column, successor, !origin(column, old.reading()).equals(origin(successor, now.reading())));
+                column(column, successor, !origin(column, old).equals(origin(successor, now)));
             }
         }
         for (Column column : now.columns()) {
@@ -67,13 +73,15 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
     }
 
     /** All that decides where the values of a column come from. */
-    private static List<Object> origin(Column column, ReadingRules reading) {
+    private static List<Object> origin(Column column, DatasetContract contract) {
+        ReadingRules reading = contract.reading();
         Optional<String> name = Optional.of(column.name());
         return List.of(
                 column.source(),
                 column.position(),
                 column.fromName(),
                 reading.fromSheet().contains(column.name()),
+                contract.senders().columns().contains(column.name()),
                 reading.unpivot().map(ReadingRules.Unpivot::period).equals(name),
                 reading.unpivot().map(ReadingRules.Unpivot::value).equals(name));
     }

@@ -129,7 +129,8 @@ final class Previews {
                 List.of(),
                 Map.of(),
                 List.of(),
-                found.layout());
+                found.layout(),
+                Optional.empty());
     }
 
     /** The contract for such a file: without keys, and without values from the file's name. */

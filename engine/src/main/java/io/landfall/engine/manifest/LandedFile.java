@@ -38,6 +38,7 @@ import java.util.Optional;
  * @param parameters values of its companions by {@code <companion>.<key>}
  * @param codedNotes the notes for any language
  * @param layout how it writes its table; empty if it is read as its contract declares
+ * @param sender the name of its sender, if that is known
  */
 public record LandedFile(
         FileRef file,
@@ -59,7 +60,8 @@ public record LandedFile(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         List<Message> codedNotes,
 
-        Optional<TableLayout> layout) {
+        Optional<TableLayout> layout,
+        Optional<String> sender) {
     /** Copies the collections. */
     public LandedFile {
         header = List.copyOf(header);
@@ -105,6 +107,7 @@ public record LandedFile(
                 companions,
                 parameters,
                 notes,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -148,6 +151,29 @@ public record LandedFile(
         Map<String, String> all = new HashMap<>(inspection.parameters());
         all.putAll(parameters);
         return with(header, codedNotes, companions, all, inspection.layout());
+    }
+
+    /** The same file of another sender. */
+    public LandedFile withSender(Optional<String> name) {
+        return new LandedFile(
+                file,
+                bytes,
+                modified,
+                arrivedAt,
+                sha256,
+                raw,
+                failure,
+                duplicateOf,
+                charset,
+                header,
+                entries,
+                ranges,
+                notes,
+                companions,
+                parameters,
+                codedNotes,
+                layout,
+                name);
     }
 
     /** The same without what was read from the file and its companions, but for its header. */
@@ -195,6 +221,7 @@ public record LandedFile(
                 kept,
                 values,
                 texts,
-                found);
+                found,
+                sender);
     }
 }

@@ -155,6 +155,7 @@ public record Manifest(
                 .codedNotes(file.codedNotes())
                 .layout(file.layout())
                 .answers(answers)
+                .sender(file.sender())
                 .companions(file.companions(), file.parameters());
         file.failure().ifPresent(entry::failed);
         file.duplicateOf().ifPresent(entry::duplicateOf);

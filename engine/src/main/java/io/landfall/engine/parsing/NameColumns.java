@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Gives the columns whose value stands in the name of the file or the sheet that value in every row. */
+/** Gives the columns whose value stands in the name of the file, sheet or sender that value in every row. */
 final class NameColumns implements BatchReader {
     private final BatchReader reader;
     private final Map<Integer, byte[]> values;
@@ -23,14 +23,7 @@ final class NameColumns implements BatchReader {
         Map<Integer, byte[]> values = new HashMap<>();
         List<Column> columns = context.contract().columns();
         for (int i = 0; i < columns.size(); i++) {
-            Optional<String> value = columns.get(i)
-                    .valueIn(
-                            context.contract()
-                                            .reading()
-                                            .fromSheet()
-                                            .contains(columns.get(i).name())
-                                    ? context.sheet()
-                                    : context.file().file().name());
+            Optional<String> value = columns.get(i).valueIn(nameFor(columns.get(i), context));
             if (value.isPresent()) {
                 values.put(
                         i,
@@ -38,6 +31,15 @@ final class NameColumns implements BatchReader {
             }
         }
         return values.isEmpty() ? reader : new NameColumns(reader, values);
+    }
+
+    private static String nameFor(Column column, RangeContext context) {
+        if (context.contract().senders().columns().contains(column.name())) {
+            return context.file().sender().orElse("");
+        }
+        return context.contract().reading().fromSheet().contains(column.name())
+                ? context.sheet()
+                : context.file().file().name();
     }
 
     @Override

@@ -65,11 +65,23 @@ public final class LedgerEvents {
                                 failure.message(),
                                 failure.coded(),
                                 failure.question(),
-                                FileReading.of(entry))));
+                                FileReading.of(entry),
+                                entry.sender())));
             }
             case DUPLICATE -> {
                 Message message = Message.of("file.duplicate").with("note", Message.all(entry.codedNotes()));
-                yield List.of(StageEvent.ofFile(file, time, new FileFailed(file, "landing", "duplicate", message)));
+                yield List.of(StageEvent.ofFile(
+                        file,
+                        time,
+                        new FileFailed(
+                                file,
+                                "landing",
+                                "duplicate",
+                                message.english(),
+                                message,
+                                Optional.empty(),
+                                Optional.empty(),
+                                entry.sender())));
             }
             case CORRECTION ->
                 List.of(StageEvent.ofFile(file, time, new FileCorrected(file, entry.notes(), entry.codedNotes())));
@@ -93,7 +105,8 @@ public final class LedgerEvents {
                                         entry.firstRejects(),
                                         entry.notes(),
                                         entry.codedNotes(),
-                                        FileReading.of(entry))),
+                                        FileReading.of(entry),
+                                        entry.sender())),
                         StageEvent.ofFile(
                                 file,
                                 time,

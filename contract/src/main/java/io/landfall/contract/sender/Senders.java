@@ -1,0 +1,114 @@
+package io.landfall.contract.sender;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The senders of a dataset ({@code landfall.senders}).
+ *
+ * @param all in the order of the contract
+ * @param columns the columns whose value is the sender's name ({@code landfall.fromSender})
+ */
+public record Senders(List<Sender> all, List<String> columns) {
+
+    /** Of a contract that names none. */
+    public static final Senders NONE = new Senders(List.of(), List.of());
+
+    /** Among the answers for a file, the id of the one that names its sender. */
+    public static final String QUESTION = "sender";
+
+    /** The name under which PostgreSQL has a file's sender among its parameters. */
+    public static final String PARAMETER = "landfall.sender";
+
+    /** So many of a file's first valid rows decide whose it is. */
+    public static final int MAX_ROWS = 1_000;
+
+    /** Copies the lists. */
+    public Senders {
+        all = List.copyOf(all);
+        columns = List.copyOf(columns);
+    }
+
+    /** The names of all. */
+    public List<String> names() {
+        return all.stream().map(Sender::name).toList();
+    }
+
+    /** The names of those who owe a file for each period. */
+    public List<String> expected() {
+        return all.stream().filter(Sender::expected).map(Sender::name).toList();
+    }
+
+    /** The sender with a name. */
+    public Optional<Sender> named(String name) {
+        return all.stream().filter(sender -> sender.name().equals(name)).findFirst();
+    }
+
+    /** Whether the rows of a file can show its sender. */
+    public boolean haveMarks() {
+        return all.stream().anyMatch(sender -> sender.mark().isPresent());
+    }
+
+    /** A path below the dataset's folder without the folder of its sender, if it is in one. */
+    public String withinFolder(String path) {
+        return ofFolder(path).isPresent() ? path.substring(path.indexOf('/') + 1) : path;
+    }
+
+    /** The sender by a file's folder, or else by its name; empty if the name fits none or several. */
+    public Optional<String> ofPath(String path) {
+        return ofFolder(path)
+                .or(() -> {
+                    List<Sender> fitting = all.stream()
+                            .filter(sender -> sender.matchesName(path))
+                            .toList();
+                    return fitting.size() == 1 ? Optional.of(fitting.get(0)) : Optional.empty();
+                })
+                .map(Sender::name);
+    }
+
+    private Optional<Sender> ofFolder(String path) {
+        if (all.isEmpty() || path.indexOf('/') < 0) {
+            return Optional.empty();
+        }
+        String folder = Sender.comparable(path.substring(0, path.indexOf('/')));
+        return all.stream()
+                .filter(sender -> Sender.comparable(sender.folder()).equals(folder))
+                .findFirst();
+    }
+
+    /**
+     * The sender whose mark most rows have. A file has none if over a tenth of its marked rows are of others.
+     *
+     * @param names the columns of the rows
+     */
+    public Optional<String> ofRows(List<String> names, List<List<Optional<String>>> rows) {
+        List<Sender> longestFirst = all.stream()
+                .filter(sender -> sender.mark()
+                        .filter(mark -> names.contains(mark.column()))
+                        .isPresent())
+                .sorted(Comparator.comparingInt(
+                        sender -> -sender.mark().orElseThrow().text().length()))
+                .toList();
+        Map<String, Integer> counts = new HashMap<>();
+        for (List<Optional<String>> row : rows) {
+            for (Sender sender : longestFirst) {
+                Sender.Mark mark = sender.mark().orElseThrow();
+                if (row.get(names.indexOf(mark.column()))
+                        .map(String::strip)
+                        .filter(mark::matches)
+                        .isPresent()) {
+                    counts.merge(sender.name(), 1, Integer::sum);
+                    break;
+                }
+            }
+        }
+        int marked = counts.values().stream().mapToInt(Integer::intValue).sum();
+        return counts.entrySet().stream()
+                .filter(count -> count.getValue() * 2 > rows.size() && count.getValue() * 10 >= marked * 9)
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+}
