@@ -1,6 +1,17 @@
 package io.landfall.chaos;
 
-import io.landfall.chaos.LoadRun.Kills;
+import io.landfall.chaos.kill.Victims;
+import io.landfall.chaos.load.ChangesLoad;
+import io.landfall.chaos.load.CommandsLoad;
+import io.landfall.chaos.load.Load;
+import io.landfall.chaos.load.PagesLoad;
+import io.landfall.chaos.load.ReportsLoad;
+import io.landfall.chaos.load.StreamsLoad;
+import io.landfall.chaos.run.Chaos;
+import io.landfall.chaos.run.LoadRun;
+import io.landfall.chaos.run.LoadRun.Kills;
+import io.landfall.chaos.run.SoakRun;
+import io.landfall.chaos.system.ChaosSystem;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.process.CommandLock;
@@ -10,7 +21,6 @@ import io.landfall.local.system.LocalSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -168,7 +178,7 @@ public final class ChaosCommand implements Callable<Integer> {
                     "bot",
                     List.of("kafka", "namenode", "datanode", "database", CommandsLoad.BOT),
                     system -> new CommandsLoad(system, commands, Duration.ofSeconds(timeout)),
-                    new Kills(times(50), List.of(CommandsLoad.BOT), Duration.ofMillis(1_500)));
+                    new Kills(times(50), Victims.BOT, Duration.ofMillis(1_500)));
         }
         if (changes) {
             return onLoad(
@@ -176,7 +186,7 @@ public final class ChaosCommand implements Callable<Integer> {
                     "changes",
                     ChaosSystem.with("database", "publish"),
                     system -> new ChangesLoad(system, terminal, files, seed, Duration.ofSeconds(timeout)),
-                    new Kills(times(30), ChaosPlan.VICTIMS, Duration.ofSeconds(3)));
+                    new Kills(times(30), Victims.FILES, Duration.ofSeconds(3)));
         }
         if (reports) {
             return onLoad(
@@ -185,18 +195,17 @@ public final class ChaosCommand implements Callable<Integer> {
                     ChaosSystem.with(ReportsLoad.REPORT),
                     // While one report is made others wait, so that a kill always meets some work.
                     system -> new ReportsLoad(system, 2 * times(20) + 2, Duration.ofSeconds(timeout)),
-                    new Kills(times(20), List.of(ReportsLoad.REPORT), Duration.ofSeconds(6)));
+                    new Kills(times(20), Victims.REPORTS, Duration.ofSeconds(6)));
         }
         if (streams) {
-            List<String> victims = new ArrayList<>(ChaosPlan.VICTIMS);
-            victims.add("collect");
+
             return onLoad(
                     runs,
                     "streams",
                     ChaosSystem.with("database", "publish", "collect"),
                     system -> new StreamsLoad(
                             system, rows, answers, Duration.ofSeconds(2), seed, Duration.ofSeconds(timeout)),
-                    new Kills(times(30), victims, Duration.ofSeconds(4)));
+                    new Kills(times(30), Victims.STREAMS, Duration.ofSeconds(4)));
         }
         if (soak != null) {
             return soak(runs, soak);
@@ -247,7 +256,7 @@ public final class ChaosCommand implements Callable<Integer> {
         Duration patience = Duration.ofSeconds(timeout);
         return CommandLock.holding(runs, "chaos", () -> {
             Path folder = runs.resolve("soak-seed-" + seed);
-            ChaosSystem system = newSystem(folder, SoakRun.PROCESSES);
+            ChaosSystem system = newSystem(folder, Victims.SOAK);
             try (Load files = new ChangesLoad(system, terminal, length * 15, seed, patience);
                     Load messages = new StreamsLoad(
                             system, length * 30_000, length * 20, Duration.ofSeconds(20), seed, patience);

@@ -1,0 +1,5 @@
+/** Which processes are killed, and when. */
+@NullMarked
+package io.landfall.chaos.kill;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,282 @@
+package io.landfall.chaos.load;
+
+import io.landfall.chaos.oracle.ConstantReader;
+import io.landfall.chaos.oracle.PublishedRows;
+import io.landfall.chaos.system.ChaosSystem;
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.deployer.terminal.Refusal;
+import io.landfall.deployer.terminal.Terminal;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Files that are corrected, repeated, spoiled, withdrawn and reprocessed. The table in PostgreSQL is compared with what it must have
+ * again and again, value by value, and a reader looks all the while for files that are there half or twice.
+ */
+public final class ChangesLoad implements Load {
+    private static final String DATASET = "changes";
+    private static final String CONTRACT = """
+            apiVersion: v3.1.0
+            kind: DataContract
+            id: changes
+            version: 1.0.%d
+            status: active
+            schema:
+              - name: rows
+                logicalType: object
+                properties:
+                  - {name: id, logicalType: integer, required: true}
+                  - {name: value, logicalType: string}
+            customProperties:
+              - {property: landfall.report, value: {form: data-quality, onSeal: false}}
+            """;
+    private static final int MOST_ROWS = 40;
+    private static final int CHANGES_A_ROUND = 30;
+    private static final Duration GLANCE = Duration.ofMillis(200);
+
+    private final ChaosSystem system;
+    private final Terminal terminal;
+    private final int changes;
+    private final Duration patience;
+    private final Random random;
+
+    /** The version of each file whose rows count; there is none of a file that was withdrawn or never good. */
+    private final Map<String, Integer> current = new TreeMap<>();
+
+    /** What counted when the tables were compared last, and the files of that time that have not changed since then. */
+    private Map<String, Integer> settled = Map.of();
+
+    private final List<String> unchanged = new ArrayList<>();
+
+    /** The generations that reprocessed files had. */
+    private final Map<String, Integer> generations = new TreeMap<>();
+
+    private final Map<Change, Integer> done = new EnumMap<>(Change.class);
+    private @Nullable ConstantReader reader;
+    private String difference = "";
+    private int changed;
+    private int versions;
+
+    /** What can happen to a file. */
+    private enum Change {
+        ARRIVED,
+        CORRECTED,
+        DUPLICATE,
+        FAILED,
+        WITHDRAWN,
+        REPROCESSED
+    }
+
+    /**
+     * Writes the contract.
+     *
+     * @param patience how long the system may take until a round's rows are in PostgreSQL
+     */
+    public ChangesLoad(ChaosSystem system, Terminal terminal, int changes, long seed, Duration patience)
+            throws IOException {
+        this.system = system;
+        this.terminal = terminal;
+        this.changes = changes;
+        this.patience = patience;
+        this.random = new Random(seed);
+        writeContract(system, 0);
+    }
+
+    /** Writes a contract that differs in its version only. */
+    public static void writeContract(ChaosSystem system, int version) throws IOException {
+        system.contract(DATASET, CONTRACT.formatted(version));
+    }
+
+    /** Each file changes once at most until the tables are compared. */
+    @Override
+    public void feed(int part, int parts) throws IOException, InterruptedException, SQLException {
+        if (reader == null) {
+            reader = new ConstantReader(system.system().settings(), DATASET);
+        }
+        int until = (int) ((long) changes * (part + 1) / parts);
+        while (changed < until && difference.isEmpty()) {
+            change();
+            changed++;
+            if (changed % CHANGES_A_ROUND == 0) {
+                compare();
+            }
+        }
+    }
+
+    private void change() throws IOException, InterruptedException, SQLException {
+        Change change = Change.values()[random.nextInt(Change.values().length)];
+        boolean needsFile = change != Change.ARRIVED && change != Change.FAILED;
+        if (needsFile && unchanged.isEmpty()) {
+            change = Change.ARRIVED;
+        }
+        String fresh = "file-" + ++versions + ".csv";
+        String name = needsFile && !unchanged.isEmpty() ? unchanged.remove(unchanged.size() - 1) : fresh;
+        done.merge(change, 1, Integer::sum);
+        switch (change) {
+            case ARRIVED, CORRECTED -> {
+                system.drop(DATASET, name, rows("id,value", versions));
+                current.put(name, versions);
+            }
+            case DUPLICATE -> system.drop(DATASET, fresh, rows("id,value", settled.getOrDefault(name, 0)));
+            case FAILED -> system.drop(DATASET, name, rows("value,other", versions));
+            case WITHDRAWN -> {
+                command("withdraw", name, Map.of("reason", "a failure test"));
+                current.remove(name);
+            }
+            case REPROCESSED -> {
+                generations.put(name, generation(name));
+                command("reprocess", name, Map.of());
+            }
+        }
+    }
+
+    private void compare() throws InterruptedException, SQLException {
+        difference = await();
+        generations.clear();
+        settled = Map.copyOf(current);
+        unchanged.clear();
+        unchanged.addAll(current.keySet());
+        Collections.shuffle(unchanged, random);
+        terminal.say("%d changes so far, %d files count; %s"
+                .formatted(
+                        changed,
+                        current.size(),
+                        difference.isEmpty() ? "PostgreSQL has the same rows" : "PostgreSQL has other rows"));
+    }
+
+    @Override
+    public List<String> wrong() throws InterruptedException, SQLException {
+        if (difference.isEmpty()) {
+            compare();
+        }
+        List<String> wrong = new ArrayList<>();
+        if (!difference.isEmpty()) {
+            wrong.add(difference);
+        }
+        if (reader != null) {
+            reader.torn().forEach(seen -> wrong.add("a reader of PostgreSQL saw that " + seen));
+            terminal.say("a reader saw the tables " + reader.looks() + " times meanwhile");
+            if (reader.looks() == 0) {
+                wrong.add("no reader could see the tables");
+            }
+        }
+        return wrong;
+    }
+
+    @Override
+    public String amount() {
+        return done.entrySet().stream()
+                .map(change -> change.getKey().name().toLowerCase(Locale.ROOT) + "=" + change.getValue())
+                .collect(Collectors.joining(" "));
+    }
+
+    @Override
+    public void close() {
+        if (reader != null) {
+            reader.close();
+        }
+    }
+
+    private int generation(String name) throws InterruptedException, SQLException {
+        List<String> found = ask(
+                "SELECT generation FROM landfall.files WHERE dataset = '" + DATASET + "' AND name = '" + name + "'");
+        return Integer.parseInt(found.get(0));
+    }
+
+    /** Asks PostgreSQL, also if it was just killed. */
+    private List<String> ask(String sql) throws InterruptedException, SQLException {
+        long deadline = System.nanoTime() + patience.toNanos();
+        while (true) {
+            try (PublishedRows rows = PublishedRows.of(system.system().settings())) {
+                return rows.texts(sql);
+            } catch (SQLException | IOException e) {
+                if (System.nanoTime() > deadline) {
+                    throw new SQLException("PostgreSQL does not come back", e);
+                }
+                TimeUnit.MILLISECONDS.sleep(GLANCE.toMillis());
+            }
+        }
+    }
+
+    /** The rows of a version, in the words of its file. */
+    private static List<String> values(int version) {
+        List<String> rows = new ArrayList<>();
+        for (int row = 0; row <= version * 31 % MOST_ROWS; row++) {
+            rows.add(row + "," + version + "-" + row);
+        }
+        return rows;
+    }
+
+    private static String rows(String header, int version) {
+        return header + "\n" + String.join("\n", values(version)) + "\n";
+    }
+
+    /** Gives a command until it is done; by its id the job knows one that it has carried out already. */
+    private void command(String verb, String name, Map<String, String> more) throws IOException, InterruptedException {
+        Map<String, String> arguments = new TreeMap<>(more);
+        arguments.putAll(Map.of("dataset", DATASET, "fileId", FileRef.idOf(DATASET, name)));
+        String id = "chaos-" + verb + "-" + ++versions;
+        EventData.Command command = new EventData.Command(verb, arguments, "chaos");
+        long deadline = System.nanoTime() + patience.toNanos();
+        while (System.nanoTime() < deadline) {
+            try {
+                Optional<EventData.CommandResult> answer =
+                        system.ask(id, DATASET, command, Duration.ofSeconds(20), () -> {});
+                if (answer.isPresent()) {
+                    if (answer.get().outcome() != EventData.Outcome.DONE) {
+                        throw new IOException(
+                                verb + " " + name + ": " + answer.get().message());
+                    }
+                    return;
+                }
+            } catch (Refusal e) {
+                TimeUnit.MILLISECONDS.sleep(GLANCE.toMillis()); // the broker was killed
+            }
+        }
+        throw new IOException(verb + " " + name + " was not carried out within " + patience.toSeconds() + " s");
+    }
+
+    /** Waits until PostgreSQL has the rows that count; returns what is different if it never has. */
+    private String await() throws InterruptedException, SQLException {
+        List<String> expected = new ArrayList<>();
+        current.forEach((name, version) -> values(version).forEach(row -> expected.add(name + "," + row)));
+        Collections.sort(expected);
+        long deadline = System.nanoTime() + patience.toNanos();
+        while (true) {
+            List<String> found = new ArrayList<>(ask("SELECT name || ',' || id || ',' || value FROM landfall.changes"
+                    + " JOIN landfall.files USING (_file)"));
+            Collections.sort(found);
+            boolean isAgain = true;
+            for (Map.Entry<String, Integer> before : generations.entrySet()) {
+                isAgain &= generation(before.getKey()) > before.getValue();
+            }
+            if (isAgain && found.equals(expected)) {
+                return "";
+            }
+            if (System.nanoTime() > deadline) {
+                List<String> missing = new ArrayList<>(expected);
+                found.forEach(missing::remove);
+                List<String> surplus = new ArrayList<>(found);
+                expected.forEach(surplus::remove);
+                return "after " + patience.toSeconds() + " s these rows are missing: " + missing + ", these too many: "
+                        + surplus + (isAgain ? "" : ", and files were not processed again") + "; logs: "
+                        + system.system().settings().var("logs");
+            }
+            TimeUnit.MILLISECONDS.sleep(GLANCE.toMillis());
+        }
+    }
+}

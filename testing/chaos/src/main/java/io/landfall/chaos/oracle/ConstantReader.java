@@ -1,0 +1,69 @@
+package io.landfall.chaos.oracle;
+
+import io.landfall.local.system.LocalSettings;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Looks at the tables in PostgreSQL all the while, through every kill, for files that are there half or twice. */
+public final class ConstantReader implements AutoCloseable {
+    private static final long PAUSE_MILLIS = 100;
+
+    private final LocalSettings settings;
+    private final String datasets;
+    private final Thread thread = new Thread(this::look, "constant reader");
+    private final AtomicInteger looks = new AtomicInteger();
+    private volatile List<String> torn = List.of();
+
+    public ConstantReader(LocalSettings settings, String datasets) {
+        this.datasets = datasets;
+        this.settings = settings;
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** How often it saw the tables. */
+    public int looks() {
+        return looks.get();
+    }
+
+    /** What it saw first that must never be. */
+    public List<String> torn() {
+        return torn;
+    }
+
+    private void look() {
+        while (!Thread.currentThread().isInterrupted()) {
+            try (PublishedRows rows = PublishedRows.of(settings)) {
+                while (torn.isEmpty()) {
+                    torn = rows.torn(datasets);
+                    looks.incrementAndGet();
+                    TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+                }
+                return;
+            } catch (SQLException | IOException e) {
+                if (!pause()) { // the database is down, as it must be now and then
+                    return;
+                }
+            } catch (InterruptedException e) {
+                return;
+            }
+        }
+    }
+
+    private static boolean pause() {
+        try {
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            return true;
+        } catch (InterruptedException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,5 @@
+/** A Landfall of the run's own, whose processes are restarted when they end. */
+@NullMarked
+package io.landfall.chaos.system;
+
+import org.jspecify.annotations.NullMarked;
