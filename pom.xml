@@ -12,7 +12,8 @@
 
   <modules>
     <module>contract</module>
-    <module>samples/generator</module>
+    <module>samples/simulators</module>
+    <module>testing/generator</module>
     <module>formats</module>
     <module>engine</module>
     <module>flink-job</module>
@@ -210,6 +211,11 @@
       <dependency>
         <groupId>io.landfall</groupId>
         <artifactId>landfall-local</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.landfall</groupId>
+        <artifactId>landfall-generator</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

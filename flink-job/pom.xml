@@ -111,7 +111,7 @@
     </dependency>
     <dependency>
       <groupId>io.landfall</groupId>
-      <artifactId>landfall-samples</artifactId>
+      <artifactId>landfall-generator</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -27,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>io.landfall</groupId>
-      <artifactId>landfall-samples</artifactId>
+      <artifactId>landfall-generator</artifactId>
     </dependency>
     <dependency>
       <groupId>io.cloudevents</groupId>

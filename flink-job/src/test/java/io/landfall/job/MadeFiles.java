@@ -1,7 +1,7 @@
 package io.landfall.job;
 
 import io.landfall.contract.ledger.LedgerEntry.Status;
-import io.landfall.samples.PackedBytes;
+import io.landfall.generator.PackedBytes;
 import io.landfall.samples.SampleColumn;
 import io.landfall.samples.SampleError;
 import io.landfall.samples.SampleRow;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.format.avro.AvroReaderTest;
 import io.landfall.format.xlsx.XlsxReaderTest;
-import io.landfall.samples.HostileArchives;
-import io.landfall.samples.PackedBytes;
+import io.landfall.generator.HostileArchives;
+import io.landfall.generator.PackedBytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import io.landfall.format.source.BytesOriginal;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
-import io.landfall.samples.PackedBytes;
+import io.landfall.generator.PackedBytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import io.landfall.format.record.ShortestDecimal;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.MemoryOriginal;
 import io.landfall.format.source.UnreadableFileException;
-import io.landfall.samples.PackedBytes;
+import io.landfall.generator.PackedBytes;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

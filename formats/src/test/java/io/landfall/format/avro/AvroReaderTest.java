@@ -11,7 +11,7 @@ import io.landfall.format.ReadRecords;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.MemoryOriginal;
 import io.landfall.format.source.UnreadableFileException;
-import io.landfall.samples.PackedBytes;
+import io.landfall.generator.PackedBytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;

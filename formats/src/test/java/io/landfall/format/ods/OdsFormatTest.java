@@ -6,7 +6,7 @@ import static io.landfall.format.OfficeFiles.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.landfall.samples.PackedBytes;
+import io.landfall.generator.PackedBytes;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

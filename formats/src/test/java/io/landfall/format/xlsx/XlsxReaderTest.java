@@ -13,7 +13,7 @@ import io.landfall.format.ReadRecords;
 import io.landfall.format.record.CellType;
 import io.landfall.format.sheet.NumberStyle;
 import io.landfall.format.source.UnreadableFileException;
-import io.landfall.samples.PackedBytes;
+import io.landfall.generator.PackedBytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

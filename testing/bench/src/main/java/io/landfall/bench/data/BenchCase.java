@@ -1,6 +1,6 @@
 package io.landfall.bench.data;
 
-import io.landfall.samples.SampleTables;
+import io.landfall.generator.SampleTables;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.landfall.bench.data;
 
+import io.landfall.generator.SampleTables;
 import io.landfall.local.process.FolderTree;
 import io.landfall.samples.SampleTable;
-import io.landfall.samples.SampleTables;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

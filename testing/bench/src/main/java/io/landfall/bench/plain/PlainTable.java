@@ -2,7 +2,7 @@ package io.landfall.bench.plain;
 
 import io.landfall.bench.plain.Parsers.FieldParser;
 import io.landfall.bench.plain.TextColumn.TextRule;
-import io.landfall.samples.SampleTables;
+import io.landfall.generator.SampleTables;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

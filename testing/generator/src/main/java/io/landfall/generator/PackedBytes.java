@@ -1,4 +1,4 @@
-package io.landfall.samples;
+package io.landfall.generator;
 
 import com.github.luben.zstd.ZstdOutputStream;
 import java.io.ByteArrayOutputStream;

@@ -10,17 +10,9 @@
   </parent>
 
   <artifactId>landfall-samples</artifactId>
-  <description>Makes test data: tables with known answers, and files made to do harm.</description>
+  <description>Simulates the sources of the samples and examples: a vehicle, weather stations, trades and two APIs.</description>
 
   <dependencies>
-    <dependency>
-      <groupId>com.github.luben</groupId>
-      <artifactId>zstd-jni</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>

@@ -1,4 +1,4 @@
-/** Generates test data with known expected results. */
+/** Simulated sources of the samples and examples, and the writer of their tables. */
 @NullMarked
 package io.landfall.samples;
 

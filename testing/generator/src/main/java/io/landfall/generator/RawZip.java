@@ -1,4 +1,4 @@
-package io.landfall.samples;
+package io.landfall.generator;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

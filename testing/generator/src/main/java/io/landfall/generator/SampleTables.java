@@ -1,10 +1,14 @@
-package io.landfall.samples;
+package io.landfall.generator;
 
 import static io.landfall.samples.SampleColumn.column;
 import static io.landfall.samples.SampleColumn.oneOf;
 import static io.landfall.samples.SampleColumn.texts;
 import static io.landfall.samples.SampleColumn.time;
 
+import io.landfall.samples.RowWriter;
+import io.landfall.samples.SampleColumn;
+import io.landfall.samples.SampleTable;
+import io.landfall.samples.TextDialect;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
