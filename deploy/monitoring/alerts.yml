@@ -206,7 +206,7 @@ groups:
           summary: 'A report could not be made.'
           action: 'The chat and the log of the report service say why.'
       - alert: RowsNotPublished
-        expr: 'max({__name__=~"landfall_publish_(database|files|cassandra)_lag_seconds"}) > 900'
+        expr: 'max({__name__=~"landfall_publish_.+_lag_seconds"}) > 900'
         for: 1m
         labels: {severity: warning}
         annotations:

@@ -1,18 +1,19 @@
 package io.landfall.collect;
 
+import io.landfall.collect.api.PollApi;
+import io.landfall.collect.handover.JobCommands;
+import io.landfall.collect.handover.Obstacle;
+import io.landfall.collect.http.ApiClient;
+import io.landfall.collect.topic.ReadTopic;
+import io.landfall.collect.topic.SchemaRegistry;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.source.ApiRequest;
-import io.landfall.contract.source.ApiSource;
-import io.landfall.contract.source.ApiSource.Piece;
 import io.landfall.contract.source.TopicSource;
 import io.landfall.contract.text.UntrustedText;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /** Collects the rows of one dataset until it is interrupted. What is lost, be it HDFS or Kafka, it waits for. */
 final class CollectDataset implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(CollectDataset.class);
-    private static final long PAUSE_MILLIS = 200;
+
     private static final long FIRST_WAIT_MILLIS = 1_000;
     private static final long LONGEST_WAIT_MILLIS = 30_000;
     private static final int LONGEST_NOTE = 300;
@@ -106,48 +107,13 @@ final class CollectDataset implements Runnable {
                             obstacle,
                             clock)
                     .run();
-        } else if (contract.arrival().source().orElseThrow() instanceof ApiSource api) {
-            collect(api);
-        }
-    }
-
-    private void collect(ApiSource source) throws IOException, InterruptedException {
-        Answers answers =
-                Answers.read(hdfs, contract.dataset(), source.period().isPresent(), means.job(), since, clock);
-        if (failed) {
-            obstacle.passed();
-            failed = false;
-        }
-        if (source.period().isEmpty()) {
-            answers.recoverMoments(source);
-        }
-        boolean json = contract.format() == FileFormat.JSON_ARRAY;
-        AskApi api = new AskApi(means.client(), json, answers, obstacle);
-        FetchOrders orders = new FetchOrders(hdfs, contract.dataset(), source, answers, api, clock);
-        Instant next = Instant.MIN;
-        while (true) {
-            Instant now = clock.instant();
-            if (!now.isBefore(next)) {
-                askForNewest(source, answers, api, now);
-                next = source.begin(now).plus(source.every());
-            } else if (!orders.goOn()) {
-                Thread.sleep(PAUSE_MILLIS);
+        } else {
+            PollApi api = new PollApi(contract, since, means.client(), hdfs, means.job(), obstacle, clock);
+            if (failed) {
+                obstacle.passed();
+                failed = false;
             }
-            answers.handOverIfDue();
-            obstacle.note();
-        }
-    }
-
-    /** Also for days that passed while this process did not run. */
-    private void askForNewest(ApiSource source, Answers answers, AskApi api, Instant now)
-            throws IOException, InterruptedException {
-        LocalDate newest = source.newestDay(now);
-        LocalDate first = answers.firstOpenDay().orElse(newest);
-        for (Piece piece : source.pieces(first.isBefore(newest) ? first : newest, newest, now)) {
-            for (ApiRequest request : source.requests(piece)) {
-                api.ask(request, source.begin(now));
-                answers.handOverIfDue();
-            }
+            api.run();
         }
     }
 }

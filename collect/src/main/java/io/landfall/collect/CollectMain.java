@@ -1,6 +1,11 @@
 package io.landfall.collect;
 
 import io.landfall.collect.CollectDataset.Means;
+import io.landfall.collect.handover.JobCommands;
+import io.landfall.collect.handover.Obstacle;
+import io.landfall.collect.http.ApiClient;
+import io.landfall.collect.http.ApiSecrets;
+import io.landfall.collect.topic.RunWindow;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.hdfs.WebHdfsFiles;

@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.cql.ColumnDefinitions;
 import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.type.DataTypes;
+import io.landfall.publish.cassandra.CassandraAddress;
 import io.landfall.publish.table.TextTable;
 import java.io.IOException;
 import java.io.PrintStream;

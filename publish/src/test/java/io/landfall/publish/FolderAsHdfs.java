@@ -16,21 +16,21 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Answers as WebHDFS does, with the files of a folder. */
-final class FolderAsHdfs implements AutoCloseable {
+public final class FolderAsHdfs implements AutoCloseable {
     private static final String ROOT = "/webhdfs/v1/landfall";
 
     private final Path folder;
     private final HttpServer server;
     private volatile boolean isLost;
 
-    FolderAsHdfs(Path folder) throws IOException {
+    public FolderAsHdfs(Path folder) throws IOException {
         this.folder = folder;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(ROOT, this::answer);
         server.start();
     }
 
-    WebHdfs client() {
+    public WebHdfs client() {
         return new WebHdfs(
                 new JsonHttpClient(),
                 URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
@@ -38,7 +38,7 @@ final class FolderAsHdfs implements AutoCloseable {
     }
 
     /** Whether parts can't be read. */
-    void loseParts(boolean lost) {
+    public void loseParts(boolean lost) {
         isLost = lost;
     }
 

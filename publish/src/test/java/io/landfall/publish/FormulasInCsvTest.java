@@ -3,6 +3,8 @@ package io.landfall.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.layout.FileRef;
+import io.landfall.publish.folder.FolderTarget;
+import io.landfall.publish.ledger.PublishLedger;
 import io.landfall.publish.server.PostgresServer;
 import io.landfall.publish.table.RowsText;
 import java.nio.file.Path;

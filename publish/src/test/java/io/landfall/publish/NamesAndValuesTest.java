@@ -6,6 +6,8 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.Part;
+import io.landfall.publish.folder.FolderTarget;
+import io.landfall.publish.ledger.PublishLedger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

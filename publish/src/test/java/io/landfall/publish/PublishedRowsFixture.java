@@ -10,6 +10,8 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.store.ContractSet;
+import io.landfall.publish.ledger.PublishLedger;
+import io.landfall.publish.postgres.PostgresTarget;
 import io.landfall.publish.server.PostgresServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,19 +38,19 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A ledger with its parts, from which a real PostgreSQL is filled. */
-abstract class PublishedRowsFixture {
-    static final LocalDate DAY = LocalDate.of(2026, 1, 2);
-    static final Instant SEALED = Instant.parse("2026-01-02T03:04:05Z");
+public abstract class PublishedRowsFixture {
+    protected static final LocalDate DAY = LocalDate.of(2026, 1, 2);
+    protected static final Instant SEALED = Instant.parse("2026-01-02T03:04:05Z");
 
     @TempDir
     private static Path home;
 
-    static PostgresServer server;
+    protected static PostgresServer server;
 
     @TempDir
-    Path hdfs;
+    protected Path hdfs;
 
-    FolderAsHdfs files;
+    protected FolderAsHdfs files;
 
     @BeforeAll
     static void startsPostgresql() throws Exception {
@@ -65,7 +67,7 @@ abstract class PublishedRowsFixture {
     }
 
     @BeforeEach
-    void startsWithAnEmptyDatabase() throws Exception {
+    protected void startsWithAnEmptyDatabase() throws Exception {
         files = new FolderAsHdfs(hdfs);
         execute("DROP SCHEMA IF EXISTS landfall CASCADE");
     }
@@ -82,36 +84,36 @@ abstract class PublishedRowsFixture {
         return login;
     }
 
-    static Connection connect(String user) throws SQLException, IOException {
+    protected static Connection connect(String user) throws SQLException, IOException {
         return DriverManager.getConnection(server.url(), login(user));
     }
 
-    static PostgresTarget postgres() throws Exception {
+    protected static PostgresTarget postgres() throws Exception {
         return PostgresTarget.open(server.url(), login(PostgresServer.OWNER), server.password(PostgresServer.READER));
     }
 
     /** Runs statements as the owner of the database. */
-    static void execute(String sql) throws Exception {
+    protected static void execute(String sql) throws Exception {
         try (Connection owner = connect(PostgresServer.OWNER);
                 Statement statement = owner.createStatement()) {
             statement.execute(sql);
         }
     }
 
-    final int round() throws Exception {
+    protected final int round() throws Exception {
         try (PostgresTarget target = postgres()) {
             return new PublishLedger(files.client()).round(target);
         }
     }
 
-    static List<String> read(String sql) throws Exception {
+    protected static List<String> read(String sql) throws Exception {
         try (Connection reader = connect(PostgresServer.READER);
                 Statement statement = reader.createStatement()) {
             return values(statement, sql);
         }
     }
 
-    static List<String> values(Statement statement, String sql) throws SQLException {
+    protected static List<String> values(Statement statement, String sql) throws SQLException {
         try (ResultSet rows = statement.executeQuery(sql)) {
             List<String> read = new ArrayList<>();
             while (rows.next()) {
@@ -125,20 +127,20 @@ abstract class PublishedRowsFixture {
         }
     }
 
-    static FileRef file(String name, int generation) {
+    protected static FileRef file(String name, int generation) {
         return new FileRef("wells-north", FileRef.idOf("wells-north", name), generation, name);
     }
 
-    static FileRef fileOf(String dataset, String name) {
+    protected static FileRef fileOf(String dataset, String name) {
         return new FileRef(dataset, FileRef.idOf(dataset, name), 1, name);
     }
 
-    final void withdraw(FileRef file) throws IOException {
+    protected final void withdraw(FileRef file) throws IOException {
         seal(UnitRef.of(file), List.of(entry(UnitRef.of(file), file).withdrawn()));
     }
 
     /** Writes a part with the rows of a select, and names it. */
-    final Part part(Part.Kind kind, String path, String select) throws Exception {
+    protected final Part part(Part.Kind kind, String path, String select) throws Exception {
         Path part = hdfs.resolve(path);
         Files.createDirectories(part.getParent());
         try (Connection duckdb = DriverManager.getConnection("jdbc:duckdb:");
@@ -148,11 +150,11 @@ abstract class PublishedRowsFixture {
         return new Part(kind, path, 1, Files.size(part));
     }
 
-    static String of(FileRef file) {
+    protected static String of(FileRef file) {
         return "'" + file.fileId() + "' AS _file_id, " + file.generation() + " AS _generation";
     }
 
-    final void seal(UnitRef unit, List<LedgerEntry.Builder> entries) throws IOException {
+    protected final void seal(UnitRef unit, List<LedgerEntry.Builder> entries) throws IOException {
         Path path = hdfs.resolve(Layout.ledger(unit));
         Files.createDirectories(path.getParent());
         Files.write(
@@ -162,16 +164,16 @@ abstract class PublishedRowsFixture {
                         .toList()));
     }
 
-    final void seal(FileRef file, Part... parts) throws IOException {
+    protected final void seal(FileRef file, Part... parts) throws IOException {
         seal(UnitRef.of(file), List.of(entry(UnitRef.of(file), file, parts)));
     }
 
-    static LedgerEntry.Builder entry(UnitRef unit, FileRef file, Part... parts) {
+    protected static LedgerEntry.Builder entry(UnitRef unit, FileRef file, Part... parts) {
         return LedgerEntry.of(unit, file)
                 .ranges(List.of(new RangeResult(0, 0, 9, new RowCounts(2, 1, 1, 0), Map.of(), List.of(parts))));
     }
 
-    final Part rows(FileRef file, String select) throws Exception {
+    protected final Part rows(FileRef file, String select) throws Exception {
         return part(
                 Part.Kind.CURATED,
                 Layout.curated(UnitRef.of(file), DAY, 0),
@@ -179,14 +181,14 @@ abstract class PublishedRowsFixture {
     }
 
     /** Puts a contract in force that says this of publishing. */
-    final void publish(int number, String rules) throws Exception {
+    protected final void publish(int number, String rules) throws Exception {
         publish(
                 number,
                 rules,
                 "{name: n, logicalType: integer, required: true, primaryKey: true}, {name: day, logicalType: date}");
     }
 
-    static byte[] contract(String rules, String columns) {
+    protected static byte[] contract(String rules, String columns) {
         return """
                 apiVersion: v3.1.0
                 kind: DataContract
@@ -199,7 +201,7 @@ abstract class PublishedRowsFixture {
                 """.formatted(columns, rules).getBytes(StandardCharsets.UTF_8);
     }
 
-    final void publish(int number, String rules, String columns) throws Exception {
+    protected final void publish(int number, String rules, String columns) throws Exception {
         byte[] contract = contract(rules, columns);
         String name = "contract-" + number;
         for (Map.Entry<String, byte[]> file : Map.of(

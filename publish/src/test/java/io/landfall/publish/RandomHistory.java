@@ -66,7 +66,7 @@ public final class RandomHistory {
             return day.map(date -> date.toString().substring(0, 7)).orElse("undated");
         }
 
-        String key() {
+        public String key() {
             return shop + "/" + id;
         }
     }

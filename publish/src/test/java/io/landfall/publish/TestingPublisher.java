@@ -1,5 +1,8 @@
 package io.landfall.publish;
 
+import io.landfall.publish.folder.FolderTarget;
+import io.landfall.publish.ledger.PublishLedger;
+import io.landfall.publish.postgres.PostgresTarget;
 import io.landfall.publish.server.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,0 +1,93 @@
+package io.landfall.collect.api;
+
+import io.landfall.collect.handover.Obstacle;
+import io.landfall.collect.http.ApiAnswer;
+import io.landfall.collect.http.ApiAnswer.Content;
+import io.landfall.collect.http.ApiAnswer.Later;
+import io.landfall.collect.http.ApiAnswer.Refused;
+import io.landfall.collect.http.ApiClient;
+import io.landfall.contract.schedule.SteadyTime;
+import io.landfall.contract.source.ApiRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks the API of a dataset, patiently. */
+final class AskApi {
+    private static final Logger LOG = LoggerFactory.getLogger(AskApi.class);
+    private static final int MOST_TRIES = 10;
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+
+    private final ApiClient client;
+    private final boolean json;
+    private final Answers answers;
+    private final Obstacle obstacle;
+
+    /**
+     * Asks for a dataset.
+     *
+     * @param json whether its answers must be JSON
+     */
+    AskApi(ApiClient client, boolean json, Answers answers, Obstacle obstacle) {
+        this.client = client;
+        this.json = json;
+        this.answers = answers;
+        this.obstacle = obstacle;
+    }
+
+    /**
+     * Sees to it that the answer to a request is there.
+     *
+     * @param since an incomplete answer must be as new as this
+     * @return whether it is
+     */
+    boolean ask(ApiRequest request, Instant since) throws IOException, InterruptedException {
+        answers.recover(request);
+        if (answers.has(request, since)) {
+            return true;
+        }
+        Duration pause = FIRST_PAUSE;
+        for (int tries = 1; tries <= MOST_TRIES; tries++) {
+            ApiAnswer answer = client.get(request, json);
+            if (answer instanceof Content content) {
+                answers.keep(request, content.bytes());
+                obstacle.passed();
+                return true;
+            }
+            if (answer instanceof Refused refused) {
+                LOG.warn("{} is refused: {}", request.name(), refused.why());
+                obstacle.met(refused.why());
+                return false;
+            }
+            Later later = (Later) answer;
+            LOG.info("{} has no answer yet: {}", request.name(), later.why());
+            Duration wait = later.pause().compareTo(pause) > 0 ? later.pause() : pause;
+            if (tries == MOST_TRIES || wait.compareTo(LONGEST_PAUSE) > 0) {
+                obstacle.met(later.why());
+            }
+            if (wait.compareTo(FIRST_PAUSE) > 0) {
+                answers.handOver();
+            }
+            rest(wait);
+            pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
+        }
+        return false;
+    }
+
+    /** Waits, and lets people know why. */
+    private void rest(Duration wait) throws IOException, InterruptedException {
+        Instant end = SteadyTime.now().plus(wait);
+        for (Duration left = wait; left.toMillis() > 0; left = Duration.between(SteadyTime.now(), end)) {
+            obstacle.note();
+            Thread.sleep(Math.min(left.toMillis(), LONGEST_PAUSE.toMillis() / 2));
+        }
+    }
+
+    /** Why the last request had no answer; empty if it had one. */
+    String obstacle() {
+        return obstacle.text();
+    }
+}

@@ -1,0 +1,278 @@
+package io.landfall.publish.folder;
+
+import io.landfall.contract.dataset.PublishRules.Kind;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.StoredReason;
+import io.landfall.contract.text.FormulaEscape;
+import io.landfall.publish.table.RowsWorkbook;
+import io.landfall.publish.table.RowsWorkbook.Heading;
+import io.landfall.publish.target.LocalParts;
+import io.landfall.publish.target.Queries;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Writes rows as people want them, in the language and with the numbers of its readers. */
+final class RowsFile {
+    /** Spreadsheets need it to know the charset of CSV. */
+    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
+
+    private static final String RUSSIAN = "ru";
+
+    /** So many cells fit the memory at once: in a row group of Parquet, or as a whole file. */
+    private static final int MAX_CELLS_IN_MEMORY = 2_000_000;
+
+    /** DuckDB's default. */
+    private static final int MAX_GROUP_ROWS = 122_880;
+
+    private final String language;
+    private final LocalParts parts;
+    private final String good;
+    private final Map<String, String> columns;
+    private final String rejected;
+    private final String order;
+    private final boolean isOfMany;
+
+    /**
+     * Where the rows of a file are.
+     *
+     * @param key of the file
+     */
+    record Source(String key, String name, List<Part> good, List<Part> rejected) {
+        static Source of(LedgerEntry entry) {
+            return new Source(
+                    entry.file().key(),
+                    entry.file().name(),
+                    entry.parts(Part.Kind.CURATED),
+                    entry.parts(Part.Kind.QUARANTINE));
+        }
+    }
+
+    /** Copies what a file has from HDFS. */
+    RowsFile(String language, LocalParts parts, Source file) throws IOException, InterruptedException, SQLException {
+        this(language, parts, List.of(file), Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /** Copies the current rows of a month from HDFS, by a column with dates; and all rejected rows of their files. */
+    RowsFile(
+            String language,
+            LocalParts parts,
+            List<Source> files,
+            String column,
+            String month,
+            Optional<ReplacedRows> replaced)
+            throws IOException, InterruptedException, SQLException {
+        this(language, parts, files, Optional.of(column), Optional.of(month), replaced);
+    }
+
+    private RowsFile(
+            String language,
+            LocalParts parts,
+            List<Source> files,
+            Optional<String> column,
+            Optional<String> month,
+            Optional<ReplacedRows> replaced)
+            throws IOException, InterruptedException, SQLException {
+        this.language = language;
+        this.parts = parts;
+        String all = rows(files, Source::good);
+        this.columns = parts.columns(all);
+        this.good = replaced.map(rows -> rows.removeFrom(all)).orElse(all)
+                + month.map(text -> " WHERE " + month(columns, column.orElse("")) + " = '" + text + "'")
+                        .orElse("");
+        this.rejected =
+                rejected(files, replaced.isPresent() ? replaced.get().rejected(month.orElseThrow()) : Optional.empty());
+        this.order = column.filter(columns::containsKey)
+                .map(name -> Queries.quoted(name) + ", _row")
+                .orElse("_row");
+        this.isOfMany = column.isPresent();
+    }
+
+    /** The table of rejected rows; an empty text if there are none. */
+    private String rejected(List<Source> files, Optional<String> forTheirKey)
+            throws IOException, InterruptedException, SQLException {
+        List<String> tables = new ArrayList<>();
+        if (files.stream().anyMatch(file -> !file.rejected().isEmpty())) {
+            tables.add(rows(files, Source::rejected));
+        }
+        forTheirKey.ifPresent(rows -> tables.add(named(files, rows)));
+        return tables.isEmpty() ? "" : "(" + String.join(" UNION ALL BY NAME ", tables) + ")";
+    }
+
+    private String rows(List<Source> files, Function<Source, List<Part>> kind)
+            throws IOException, InterruptedException, SQLException {
+        List<Part> its =
+                files.stream().flatMap(file -> kind.apply(file).stream()).toList();
+        if (its.isEmpty()) {
+            return "(SELECT NULL AS \"–\", 0 AS _row WHERE false)";
+        }
+        return named(files, parts.rows(its));
+    }
+
+    /** The rows of a table that belong to the files, each with the name of its file. */
+    private static String named(List<Source> files, String rows) {
+        if (files.size() == 1) { // unlike a join, a filter keeps the order of the rows
+            return "(SELECT *, '" + files.get(0).name().replace("'", "''") + "' AS _name FROM " + rows
+                    + " WHERE _file_id || '-g' || _generation = '"
+                    + files.get(0).key() + "')";
+        }
+        String names = files.stream()
+                .map(file -> "('" + file.key() + "', '" + file.name().replace("'", "''") + "')")
+                .collect(Collectors.joining(", "));
+        return "(SELECT part.*, _of.name AS _name FROM " + rows
+                + " AS part JOIN (VALUES " + names
+                + ") AS _of (key, name) ON part._file_id || '-g' || part._generation = _of.key)";
+    }
+
+    /** The month of a row, such as 2026-02. Older parts may lack the column, or have a text in it. */
+    static String month(Map<String, String> columns, String column) {
+        return columns.containsKey(column)
+                ? "coalesce(nullif(regexp_extract(CAST(" + Queries.quoted(column)
+                        + " AS VARCHAR), '^[0-9]{4}-[0-9]{2}'), ''), 'undated')"
+                : "'undated'";
+    }
+
+    /** The months that a column with dates has. */
+    Set<String> months(String column) throws IOException, SQLException {
+        Set<String> months = new TreeSet<>();
+        try (PreparedStatement select =
+                        parts.duckdb().prepareStatement("SELECT DISTINCT " + month(columns, column) + " FROM " + good);
+                ResultSet rows = select.executeQuery()) {
+            while (rows.next()) {
+                months.add(rows.getString(1));
+            }
+        }
+        return months;
+    }
+
+    /** Whether there are neither good nor rejected rows. */
+    boolean isEmpty() throws IOException, SQLException {
+        return rejected.isEmpty() && count() == 0;
+    }
+
+    /** How many good rows there are. */
+    long count() throws IOException, SQLException {
+        try (PreparedStatement select = parts.duckdb().prepareStatement("SELECT count(*) FROM " + good);
+                ResultSet row = select.executeQuery()) {
+            row.next();
+            return row.getLong(1);
+        }
+    }
+
+    /** Writes a file on this machine; {@code exactCsv} leaves texts that look like formulas as they are. */
+    Path write(Kind kind, boolean exactCsv) throws IOException, SQLException {
+        Path file = parts.file("rows" + kind.suffix());
+        // DuckDB reserves up to half a megabyte for each column, of which few rows use little.
+        parts.allowExtraMemory(count() * columns.size() <= MAX_CELLS_IN_MEMORY ? columns.size() / 2 : 0);
+        switch (kind) {
+            case XLSX -> workbook(file);
+            case CSV -> csv(file, exactCsv);
+            case PARQUET ->
+                copy(
+                        names(),
+                        file,
+                        "FORMAT parquet, COMPRESSION zstd, ROW_GROUP_SIZE "
+                                + Math.min(MAX_GROUP_ROWS, MAX_CELLS_IN_MEMORY / columns.size()));
+        }
+        return file;
+    }
+
+    private void workbook(Path file) throws IOException, SQLException {
+        boolean isRussian = language.equals(RUSSIAN);
+        try (RowsWorkbook workbook = new RowsWorkbook(Files.newOutputStream(file))) {
+            try (PreparedStatement select =
+                            parts.duckdb().prepareStatement(selectGood(LocalParts.forJava(columns.keySet(), columns)));
+                    ResultSet rows = select.executeQuery()) {
+                workbook.sheet(isRussian ? "Строки" : "Rows", List.of(), rows);
+            }
+            if (!rejected.isEmpty()) {
+                List<Heading> headings = new ArrayList<>();
+                if (isOfMany) {
+                    headings.add(new Heading(isRussian ? "Файл" : "File"));
+                }
+                headings.add(new Heading(isRussian ? "Строка файла" : "Line"));
+                headings.add(new Heading(isRussian ? "Столбец" : "Column"));
+                headings.add(new Heading(isRussian ? "Значение" : "Value"));
+                headings.add(new Heading(isRussian ? "Причина" : "Reason", this::reason));
+                headings.add(new Heading(isRussian ? "Запись" : "Record"));
+                String coded = parts.columns(rejected).containsKey("coded") ? "coded" : "NULL"; // parts of 1.0 lack it
+                String cells = (isOfMany ? "_name, " : "") + "line, \"column\", value, concat(" + coded
+                        + ", chr(10), reason), raw";
+                try (PreparedStatement select =
+                                parts.duckdb().prepareStatement(select(cells, rejected, "_name, _row"));
+                        ResultSet rows = select.executeQuery()) {
+                    workbook.sheet(isRussian ? "Отклонённые" : "Rejected", headings, rows);
+                }
+            }
+        }
+    }
+
+    /** Russian spreadsheets expect a comma in numbers, and a semicolon between cells. */
+    private void csv(Path file, boolean isExact) throws IOException, SQLException {
+        boolean isRussian = language.equals(RUSSIAN);
+        String cells = columns.entrySet().stream()
+                .map(column -> csvCell(column.getKey(), column.getValue(), isExact) + " AS "
+                        + Queries.quoted(isExact ? column.getKey() : FormulaEscape.escape(column.getKey())))
+                .collect(Collectors.joining(", "));
+        Path text = parts.file("text.csv");
+        copy(cells, text, "FORMAT csv, HEADER, DELIMITER '" + (isRussian ? ";" : ",") + "'");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            out.write(BYTE_ORDER_MARK);
+            Files.copy(text, out);
+        }
+        Files.delete(text);
+    }
+
+    private String csvCell(String column, String type, boolean isExact) {
+        String name = Queries.quoted(column);
+        if (type.equals("VARCHAR") && !isExact) {
+            return FormulaEscape.escapeInSql(name);
+        }
+        boolean hasPoint = type.startsWith("DECIMAL") || type.equals("DOUBLE");
+        return language.equals(RUSSIAN) && hasPoint ? "replace(CAST(" + name + " AS VARCHAR), '.', ',')" : name;
+    }
+
+    private void copy(String cells, Path file, String options) throws IOException, SQLException {
+        try (Statement statement = parts.duckdb().createStatement()) {
+            statement.execute("COPY (" + selectGood(cells) + ") TO '" + file + "' (" + options + ")");
+        }
+    }
+
+    private String names() {
+        return columns.keySet().stream().map(Queries::quoted).collect(Collectors.joining(", "));
+    }
+
+    /** A reason in the workbook's language, from a line of JSON and the English text. */
+    private String reason(String stored) {
+        int end = stored.indexOf('\n');
+        return StoredReason.read(stored.substring(end + 1), stored.substring(0, end))
+                .in(language);
+    }
+
+    /** Sorts only if needed, because sorting many wide rows exceeds the memory. */
+    private String selectGood(String cells) throws IOException, SQLException {
+        boolean isSorted = !isOfMany
+                && new Queries(parts.duckdb())
+                        .numbers("SELECT 1 FROM " + good + " QUALIFY _row < lag(_row) OVER () LIMIT 1")
+                        .isEmpty();
+        return isSorted ? "SELECT " + cells + " FROM " + good : select(cells, good, order);
+    }
+
+    private static String select(String cells, String from, String order) {
+        return "SELECT " + cells + " FROM " + from + " ORDER BY " + order;
+    }
+}

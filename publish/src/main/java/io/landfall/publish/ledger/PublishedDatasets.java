@@ -1,0 +1,53 @@
+package io.landfall.publish.ledger;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.dataset.PublishRules;
+import io.landfall.contract.ledger.LedgerFiles;
+import io.landfall.contract.store.ContractSet;
+import io.landfall.contract.store.ContractStore;
+import io.landfall.publish.target.Target;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Where the contracts that are in force want rows to be published. */
+final class PublishedDatasets {
+    private static final Logger LOG = LoggerFactory.getLogger(PublishedDatasets.class);
+
+    private final ContractStore contracts;
+    private final Map<String, PublishRules> rules = new HashMap<>();
+    private int known;
+
+    /** Reads contracts here. */
+    PublishedDatasets(LedgerFiles files) {
+        this.contracts = new ContractStore(files);
+    }
+
+    /** Takes up newer contracts; returns whether there are any. */
+    boolean refresh() throws IOException {
+        Optional<ContractSet> next = contracts.newerThan(known);
+        if (next.isEmpty()) {
+            return false;
+        }
+        rules.clear();
+        for (Map.Entry<String, String> each : next.get().contracts().entrySet()) {
+            try {
+                DatasetContract contract = contracts.contract(each.getKey(), each.getValue());
+                rules.put(each.getKey(), contract.arrival().publish());
+            } catch (InvalidContractException e) {
+                LOG.warn("the contract of {} is not supported; its rows are published as usual", each.getKey(), e);
+            }
+        }
+        known = next.get().number();
+        return true;
+    }
+
+    /** A dataset with its rules; those without a contract in force have the usual ones. */
+    Target.Dataset of(String dataset) {
+        return new Target.Dataset(dataset, rules.getOrDefault(dataset, PublishRules.DEFAULT));
+    }
+}

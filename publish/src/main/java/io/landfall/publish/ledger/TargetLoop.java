@@ -1,0 +1,93 @@
+package io.landfall.publish.ledger;
+
+import io.landfall.contract.message.Message;
+import io.landfall.contract.schedule.SteadyTime;
+import io.landfall.publish.target.Target;
+import io.landfall.publish.target.TargetType;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps a target equal to the ledger. What is lost, be it HDFS or the target, it waits for; other targets don't. */
+public final class TargetLoop implements Runnable, PublishMXBean {
+    private static final Logger LOG = LoggerFactory.getLogger(TargetLoop.class);
+    private static final long PAUSE_MILLIS = 1_000;
+    private static final long IDLE_STEP_MILLIS = 50;
+    private static final long LONGEST_PAUSE_MILLIS = 30_000;
+    private static final double MAX_NORMAL_LAG_SECONDS = 120;
+
+    private final String name;
+    private final PublishLedger ledger;
+    private final TargetType.Opener opener;
+    private volatile Instant completeAt = SteadyTime.now();
+    private volatile String obstacle = "";
+    private volatile boolean complete;
+
+    public TargetLoop(String name, PublishLedger ledger, TargetType.Opener opener) {
+        this.name = name;
+        this.ledger = ledger;
+        this.opener = opener;
+    }
+
+    /** Whether all that was due was published once since this process began. */
+    boolean wasComplete() {
+        return complete;
+    }
+
+    /** Why nothing can be published now; empty if something can. */
+    String obstacle() {
+        return obstacle;
+    }
+
+    /** What the target does not take, and why. */
+    List<Message> problems() {
+        return ledger.problems();
+    }
+
+    @Override
+    public double getLagSeconds() {
+        return Duration.between(completeAt, SteadyTime.now()).toMillis() / 1000.0;
+    }
+
+    /** Whether rows have waited so long that people should know. */
+    boolean isLate() {
+        return getLagSeconds() > MAX_NORMAL_LAG_SECONDS;
+    }
+
+    @Override
+    public void run() {
+        long pause = PAUSE_MILLIS;
+        try {
+            while (true) {
+                try (Target target = opener.open()) {
+                    LOG.info("{}: ready, into {}", name, target);
+                    long idle = PAUSE_MILLIS;
+                    while (true) {
+                        int units = ledger.round(target);
+                        completeAt = SteadyTime.now();
+                        complete = true;
+                        obstacle = "";
+                        pause = PAUSE_MILLIS;
+                        // More units are likely soon after one.
+                        idle = units > 0 ? 0 : Math.min(idle + IDLE_STEP_MILLIS, PAUSE_MILLIS);
+                        Thread.sleep(idle);
+                    }
+                } catch (IOException | SQLException | RuntimeException e) {
+                    // Once it is reported, it stays: errors vary in their details, and each change is sent to the chat.
+                    if (obstacle.isEmpty() || !isLate()) {
+                        obstacle = String.valueOf(e.getMessage()).replaceFirst("(?s)(\\. |\\.?\\n).*|\\.$", "");
+                    }
+                    LOG.warn("{}: nothing can be published now, next look in {} ms: {}", name, pause, e.toString());
+                    Thread.sleep(pause);
+                    pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
+                }
+            }
+        } catch (InterruptedException e) {
+            LOG.info("{}: ended", name);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.landfall.publish.postgres;
+
+import io.landfall.publish.target.Queries;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.postgresql.PGConnection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Who may read the tables. Members of the role {@value #ALL} read everything; those of {@code read_<dataset>} only that
+ * dataset, and what {@code files}, {@code rejects} and {@code parameters} have of it.
+ */
+final class Readers {
+    private static final Logger LOG = LoggerFactory.getLogger(Readers.class);
+    private static final String ALL = "landfall_reader";
+    private static final String SOME = "landfall_some";
+
+    private final Connection connection;
+
+    Readers(Connection connection) {
+        this.connection = connection;
+    }
+
+    private boolean is(Statement statement, String condition) throws SQLException {
+        try (ResultSet row = statement.executeQuery("SELECT " + condition)) {
+            row.next();
+            return row.getBoolean(1);
+        }
+    }
+
+    private boolean mayMakeRoles(Statement statement) throws SQLException {
+        return is(statement, "rolsuper OR rolcreaterole FROM pg_roles WHERE rolname = current_user");
+    }
+
+    private void makeRole(Statement statement, String role, String options) throws SQLException {
+        if (!is(statement, "EXISTS (SELECT FROM pg_roles WHERE rolname = '" + role + "')")) {
+            statement.execute("CREATE ROLE " + Queries.quoted(role) + options);
+        }
+    }
+
+    /**
+     * Makes the roles that concern all datasets.
+     *
+     * @param password of the user {@code reader}; there is no such user if it is empty
+     */
+    void make(String password) throws SQLException, IOException {
+        try (Statement statement = connection.createStatement()) {
+            if (!mayMakeRoles(statement)) {
+                LOG.warn("this user may make no roles; give others the right to read yourself");
+                return;
+            }
+            makeRole(statement, ALL, "");
+            makeRole(statement, SOME, "");
+            statement.execute(PostgresTarget.script("readers.sql"));
+            if (!password.isEmpty()) {
+                makeRole(statement, "reader", " LOGIN");
+                statement.execute("GRANT " + ALL + " TO reader");
+                statement.execute("ALTER ROLE reader SET idle_in_transaction_session_timeout = '10min'");
+                connection
+                        .unwrap(PGConnection.class)
+                        .alterUserPassword("reader", password.toCharArray(), "scram-sha-256");
+            }
+        }
+    }
+
+    /** Lets the role of a dataset read a new table. */
+    void allow(String dataset, String table) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            if (mayMakeRoles(statement)) {
+                String role = "read_" + dataset.replace('-', '_');
+                makeRole(statement, role, " IN ROLE " + SOME);
+                statement.execute("GRANT SELECT ON landfall." + Queries.quoted(table) + " TO " + Queries.quoted(role));
+            }
+        }
+    }
+}

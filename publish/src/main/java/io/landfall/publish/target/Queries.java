@@ -1,0 +1,63 @@
+package io.landfall.publish.target;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs statements with parameters, and reads small results. */
+public final class Queries {
+    private final Connection connection;
+
+    public Queries(Connection connection) {
+        this.connection = connection;
+    }
+
+    /** Reads the current row of a result. */
+    public interface RowReader<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
+    /** A name as PostgreSQL, DuckDB and Cassandra quote it. */
+    public static String quoted(String name) {
+        return "\"" + name.replace("\"", "\"\"") + "\"";
+    }
+
+    public void update(String sql, Object... values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, values);
+            statement.execute();
+        }
+    }
+
+    /** The first column of a result. */
+    public List<String> texts(String sql, Object... values) throws SQLException {
+        return rows(sql, row -> row.getString(1), values);
+    }
+
+    /** The first column of a result. */
+    public List<Integer> numbers(String sql, Object... values) throws SQLException {
+        return rows(sql, row -> row.getInt(1), values);
+    }
+
+    public <T> List<T> rows(String sql, RowReader<T> reader, Object... values) throws SQLException {
+        List<T> all = new ArrayList<>();
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, values);
+            try (ResultSet rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    all.add(reader.read(rows));
+                }
+            }
+        }
+        return all;
+    }
+
+    private static void bind(PreparedStatement statement, Object... values) throws SQLException {
+        for (int i = 0; i < values.length; i++) {
+            statement.setObject(i + 1, values[i]);
+        }
+    }
+}

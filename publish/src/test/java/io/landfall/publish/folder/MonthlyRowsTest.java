@@ -1,0 +1,130 @@
+package io.landfall.publish.folder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.publish.PublishedRowsFixture;
+import io.landfall.publish.ledger.PublishLedger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.List;
+import org.apache.poi.ss.usermodel.Row;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Monthly files of a dataset with one row for each key. All files have the same time, so that their names decide. */
+class MonthlyRowsTest extends PublishedRowsFixture {
+    @TempDir
+    private Path outbox;
+
+    private FolderTarget target;
+
+    @BeforeEach
+    void startThePublisher() {
+        target = new FolderTarget(outbox, "en", Duration.ZERO);
+    }
+
+    @Test
+    void aKeyMovesToAnotherMonthAndComesBackWhenItsFileIsWithdrawn() throws Exception {
+        publish(1, "{files: [csv], month: day, sameKey: last}");
+        send("a.csv", 1, "2026-05-01");
+        send("b.csv", 2, "2026-07-01");
+        Files.setLastModifiedTime(written("2026-07.csv"), FileTime.from(SEALED));
+
+        send("c.csv", 1, "2026-06-01");
+        assertThat(written("2026-05.csv")).doesNotExist();
+        assertThat(written("2026-06.csv")).content().endsWith("n,day\n1,2026-06-01\n");
+
+        FileRef gone = file("c.csv", 2);
+        seal(UnitRef.of(gone), List.of(entry(UnitRef.of(gone), gone).withdrawn()));
+        writeFiles();
+        assertThat(written("2026-05.csv")).content().endsWith("n,day\n1,2026-05-01\n");
+        assertThat(written("2026-06.csv")).doesNotExist();
+        assertThat(Files.getLastModifiedTime(written("2026-07.csv")))
+                .as("a month that did not change is not written again")
+                .isEqualTo(FileTime.from(SEALED));
+    }
+
+    @Test
+    void listsARowThatIsRejectedForItsKeyOnTheSecondSheet() throws Exception {
+        publish(1, "{files: [xlsx], month: day, sameKey: reject}");
+        send("a.csv", 7, "2026-05-01");
+        send("b.csv", 7, "2026-05-02");
+
+        try (XSSFWorkbook workbook = new XSSFWorkbook(Files.newInputStream(written("2026-05.xlsx")))) {
+            assertThat(workbook.getSheet("Rows").getLastRowNum()).isEqualTo(1);
+            Row rejected = workbook.getSheet("Rejected").getRow(1);
+            assertThat(List.of(0, 2, 3, 4))
+                    .map(column -> rejected.getCell(column).getStringCellValue())
+                    .containsExactly("b.csv", "n", "7", "another file has a row with the same key");
+        }
+    }
+
+    @Test
+    void correctsTheFilesOfAReleaseThatIgnoredTheKey() throws Exception {
+        publish(1, "{files: [csv], month: day}");
+        seal(file("a.csv", 1), rows(file("a.csv", 1), "1 AS n, DATE '2026-04-30' AS day"));
+        seal(file("b.csv", 1), rows(file("b.csv", 1), "1 AS n, DATE '2026-05-01' AS day"));
+        send("c.csv", 1, "2026-05-02");
+        JsonNode index = Json.mapper().readTree(written(".published.json").toFile());
+        ((ObjectNode) index).remove("exactCsv");
+        index.path("files").forEach(file -> ((ObjectNode) file).remove("modified"));
+        Files.write(written(".published.json"), Json.bytes(index));
+
+        publish(2, "{files: [csv], month: day, sameKey: last}");
+        startThePublisher();
+        writeFiles();
+
+        assertThat(written("2026-04.csv")).doesNotExist();
+        assertThat(written("2026-05.csv")).content().endsWith("n,day\n1,2026-05-02\n");
+    }
+
+    @Test
+    void rowsOfOlderFilesThatLackTheKeyAllCount() throws Exception {
+        publish(1, "{files: [csv], month: day, sameKey: last}");
+        seal(file("x.csv", 1), rows(file("x.csv", 1), "DATE '2026-05-03' AS day"));
+        seal(file("y.csv", 1), rows(file("y.csv", 1), "DATE '2026-05-04' AS day"));
+        writeFiles();
+        assertThat(written("2026-05.csv")).content().endsWith("day\n2026-05-03\n2026-05-04\n");
+
+        send("a.csv", 1, "2026-05-01");
+        send("b.csv", 1, "2026-05-02");
+        assertThat(written("2026-05.csv")).content().endsWith("n,day\n1,2026-05-02\n,2026-05-03\n,2026-05-04\n");
+    }
+
+    @Test
+    void aKeyWithTheDateIsComparedWithinItsMonth() throws Exception {
+        publish(
+                1,
+                "{files: [csv], month: day, sameKey: first}",
+                "{name: n, logicalType: integer}, {name: day, logicalType: date, required: true, primaryKey: true}");
+        send("b.csv", 1, "2026-05-01");
+        send("c.csv", 2, "2026-06-01");
+        Files.delete(hdfs.resolve(Layout.curated(UnitRef.of(file("c.csv", 1)), DAY, 0))); // June is not read again
+        send("a.csv", 3, "2026-05-01");
+
+        assertThat(written("2026-05.csv")).content().endsWith("n,day\n3,2026-05-01\n");
+    }
+
+    private void send(String name, int key, String day) throws Exception {
+        seal(file(name, 1), rows(file(name, 1), key + " AS n, DATE '" + day + "' AS day"));
+        writeFiles();
+    }
+
+    private void writeFiles() throws Exception {
+        new PublishLedger(files.client()).round(target);
+    }
+
+    private Path written(String name) {
+        return outbox.resolve("wells-north/rows").resolve(name);
+    }
+}
