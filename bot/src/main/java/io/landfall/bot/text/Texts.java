@@ -2,8 +2,12 @@ package io.landfall.bot.text;
 
 import com.ibm.icu.text.MessageFormat;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.text.Notation;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -74,7 +78,32 @@ public final class Texts {
 
     /** A number with separators. */
     public String number(long number) {
-        return String.format(locale, "%,d", number);
+        return Notation.in(language()).number(number);
+    }
+
+    /** A number with separators and all its decimals. */
+    public String number(BigDecimal number) {
+        return Notation.in(language()).number(number);
+    }
+
+    /** A number with separators and at most 15 digits. */
+    public String number(double number) {
+        return Notation.in(language()).number(number);
+    }
+
+    /** A day in digits. */
+    public String day(LocalDate day) {
+        return Notation.in(language()).day(day);
+    }
+
+    /** The name of a month, and its year. */
+    public String month(YearMonth month) {
+        return Notation.in(language()).month(month);
+    }
+
+    /** A stored number, day or time; see {@link Notation#value}. */
+    public String value(String stored) {
+        return Notation.in(language()).value(stored);
     }
 
     /** A length; units are powers of 1024. */

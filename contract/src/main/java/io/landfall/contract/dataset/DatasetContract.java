@@ -189,6 +189,12 @@ public record DatasetContract(
                 overview);
     }
 
+    /** What people call a column; its name if it is not declared, such as one that SQL derives. */
+    public String titleOf(String column) {
+        int index = indexOf(column);
+        return index < 0 ? column : columns.get(index).title();
+    }
+
     /** The index of the column with a name. */
     public int indexOf(String column) {
         return columns.stream().map(Column::name).toList().indexOf(column);

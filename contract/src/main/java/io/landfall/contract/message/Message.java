@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.landfall.contract.text.KnownMessages;
 import io.landfall.contract.text.UntrustedText;
 import java.io.Serializable;
+import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -83,6 +84,9 @@ public final class Message implements Serializable {
     private static Object normalized(@Nullable Object value) {
         if (value instanceof String || value instanceof Long || value instanceof Message) {
             return value;
+        }
+        if (value instanceof BigDecimal number) {
+            return number.toPlainString();
         }
         if (value instanceof Integer number) {
             return number.longValue();

@@ -1,8 +1,8 @@
 package io.landfall.contract.message;
 
+import io.landfall.contract.text.Notation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -17,19 +17,19 @@ import java.util.stream.Collectors;
  *   <li><code>{name}</code> is a value; the items of a list are separated by commas.
  *   <li><code>{name: or }</code> is a list with another separator.
  *   <li><code>{name,number}</code> is an integer with thousands separators.
+ *   <li><code>{name,value}</code> is a number, month, day or time in the reader's {@link Notation}.
  *   <li><code>{name|row|rows}</code> is the form of a word that fits a number, or the size of a list.
  * </ul>
  */
 final class Template {
     private static final Pattern PLACEHOLDER =
-            Pattern.compile("\\{([a-z][A-Za-z0-9]*)(?::([^{}]*)|\\|([^{}]*)|(,number))?}");
+            Pattern.compile("\\{([a-z][A-Za-z0-9]*)(?::([^{}]*)|\\|([^{}]*)|(,number|,value))?}");
 
     private final Language language;
     private final List<Placeholder> placeholders = new ArrayList<>();
     private final String end;
 
-    private record Placeholder(
-            String textBefore, String name, String separator, List<String> forms, boolean isGrouped) {}
+    private record Placeholder(String textBefore, String name, String separator, List<String> forms, String style) {}
 
     Template(String text, Language language) {
         this.language = language;
@@ -44,7 +44,11 @@ final class Template {
             }
             String separator = Objects.requireNonNullElse(found.group(2), ", ");
             placeholders.add(new Placeholder(
-                    text.substring(from, found.start()), found.group(1), separator, forms, found.group(4) != null));
+                    text.substring(from, found.start()),
+                    found.group(1),
+                    separator,
+                    forms,
+                    Objects.requireNonNullElse(found.group(4), "")));
             from = found.end();
         }
         this.end = text.substring(from);
@@ -63,8 +67,10 @@ final class Template {
             Object value = values.get(placeholder.name());
             if (value == null) {
                 sentence.append('{').append(placeholder.name()).append('}');
-            } else if (placeholder.isGrouped() && value instanceof Long number) {
-                sentence.append(String.format(Locale.forLanguageTag(language.tag()), "%,d", number));
+            } else if (placeholder.style().equals(",number") && value instanceof Long number) {
+                sentence.append(Notation.in(language.tag()).number(number));
+            } else if (placeholder.style().equals(",value")) {
+                sentence.append(Notation.in(language.tag()).value(text(value, placeholder.separator())));
             } else if (placeholder.forms().isEmpty()) {
                 sentence.append(text(value, placeholder.separator()));
             } else {
