@@ -17,6 +17,7 @@
     <module>formats</module>
     <module>engine</module>
     <module>flink-job</module>
+    <module>testing/servers</module>
     <module>report-job</module>
     <module>publish</module>
     <module>collect</module>

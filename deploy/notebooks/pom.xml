@@ -114,6 +114,12 @@
             </exclusion>
           </exclusions>
         </dependency>
+        <dependency>
+          <groupId>io.landfall</groupId>
+          <artifactId>landfall-test-servers</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -13,6 +13,7 @@ import io.landfall.contract.store.ContractSet;
 import io.landfall.publish.ledger.PublishLedger;
 import io.landfall.publish.postgres.PostgresTarget;
 import io.landfall.publish.server.PostgresServer;
+import io.landfall.servers.FolderAsHdfs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -4,6 +4,7 @@ import io.landfall.publish.folder.FolderTarget;
 import io.landfall.publish.ledger.PublishLedger;
 import io.landfall.publish.postgres.PostgresTarget;
 import io.landfall.publish.server.PostgresServer;
+import io.landfall.servers.FolderAsHdfs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -6,11 +6,15 @@ import io.landfall.collect.http.ApiAnswer.Content;
 import io.landfall.collect.http.ApiAnswer.Later;
 import io.landfall.collect.http.ApiAnswer.Refused;
 import io.landfall.collect.http.ApiClient;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.schedule.SteadyTime;
 import io.landfall.contract.source.ApiRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +29,9 @@ final class AskApi {
     private final boolean json;
     private final Answers answers;
     private final Obstacle obstacle;
+
+    /** Why requests have no answer, by their names. An answer to another request does not end that. */
+    private final Map<String, Message> unanswered = new LinkedHashMap<>();
 
     /**
      * Asks for a dataset.
@@ -54,19 +61,22 @@ final class AskApi {
             ApiAnswer answer = client.get(request, json);
             if (answer instanceof Content content) {
                 answers.keep(request, content.bytes());
-                obstacle.passed();
+                unanswered.remove(request.name());
+                updateNote();
                 return true;
             }
             if (answer instanceof Refused refused) {
                 LOG.warn("{} is refused: {}", request.name(), refused.why());
-                obstacle.met(refused.why());
+                unanswered.put(request.name(), refused.why());
+                updateNote();
                 return false;
             }
             Later later = (Later) answer;
             LOG.info("{} has no answer yet: {}", request.name(), later.why());
             Duration wait = later.pause().compareTo(pause) > 0 ? later.pause() : pause;
             if (tries == MOST_TRIES || wait.compareTo(LONGEST_PAUSE) > 0) {
-                obstacle.met(later.why());
+                unanswered.put(request.name(), later.why());
+                updateNote();
             }
             if (wait.compareTo(FIRST_PAUSE) > 0) {
                 answers.handOver();
@@ -86,8 +96,22 @@ final class AskApi {
         }
     }
 
-    /** Why the last request had no answer; empty if it had one. */
-    String obstacle() {
-        return obstacle.text();
+    /** Stops reporting all other requests, which are not repeated. */
+    void reportOnly(Set<String> names) throws IOException, InterruptedException {
+        unanswered.keySet().retainAll(names);
+        updateNote();
+    }
+
+    private void updateNote() throws IOException, InterruptedException {
+        if (unanswered.isEmpty()) {
+            obstacle.passed();
+        } else {
+            obstacle.met(unanswered.values().iterator().next());
+        }
+    }
+
+    /** Why a request had no answer; empty if it had one. */
+    String problem(ApiRequest request) {
+        return unanswered.getOrDefault(request.name(), Message.NONE).english();
     }
 }

@@ -61,6 +61,7 @@ final class FetchOrders {
         private int answered;
         private int refused;
         private int refusedLast;
+        private String problem = "";
 
         Current(String id, FetchOrder order, List<Piece> pieces, ApiSource source) {
             this.id = id;
@@ -82,10 +83,12 @@ final class FetchOrders {
         Instant end = SteadyTime.now().plus(AT_ONCE);
         boolean stopped = false;
         while (!stopped && order.requests.hasNext() && SteadyTime.now().isBefore(end)) {
-            if (api.ask(order.requests.next(), order.order.at())) {
+            ApiRequest request = order.requests.next();
+            if (api.ask(request, order.order.at())) {
                 order.answered++;
                 order.refusedLast = 0;
             } else {
+                order.problem = api.problem(request);
                 order.refused++;
                 order.refusedLast++;
                 stopped = order.refusedLast == MOST_REFUSED;
@@ -95,7 +98,7 @@ final class FetchOrders {
         if (done) {
             answers.handOver();
         }
-        FetchProgress progress = new FetchProgress(order.wanted, order.answered, order.refused, api.obstacle(), done);
+        FetchProgress progress = new FetchProgress(order.wanted, order.answered, order.refused, order.problem, done);
         hdfs.replace(Layout.fetchProgress(dataset, order.id), Json.bytes(progress));
         if (done) {
             LOG.info("{}: fetched {} to {}: {}", dataset, order.order.from(), order.order.to(), progress);

@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Asks an API for its newest rows at each interval, and carries out orders for earlier rows in between. */
 public final class PollApi {
@@ -69,12 +71,16 @@ public final class PollApi {
         }
         LocalDate newest = source.newestDay(now);
         LocalDate first = answers.firstOpenDay().orElse(newest);
+        Set<String> unanswered = new HashSet<>();
         for (ApiSource.Piece piece : source.pieces(first.isBefore(newest) ? first : newest, newest, now)) {
             for (ApiRequest request : source.requests(piece)) {
-                api.ask(request, source.begin(now));
+                if (!api.ask(request, source.begin(now))) {
+                    unanswered.add(request.name());
+                }
                 answers.handOverIfDue();
             }
         }
+        api.reportOnly(unanswered);
         next = source.begin(now).plus(source.every());
         return true;
     }

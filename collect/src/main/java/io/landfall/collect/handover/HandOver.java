@@ -211,7 +211,7 @@ public final class HandOver {
             }
         });
         List<CollectedInput> joined = remembered.get().stream()
-                .filter(input -> names.contains(contentName(input)))
+                .filter(input -> !input.changed() || names.contains(contentName(input)))
                 .map(HandOver::asLanded)
                 .toList();
         String id = FileRef.idOf(dataset, "joined " + clock.instant());

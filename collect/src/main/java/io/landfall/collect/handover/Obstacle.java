@@ -30,11 +30,6 @@ public final class Obstacle {
         this.clock = clock;
     }
 
-    /** What it is; empty if there is none. */
-    public String text() {
-        return text.english();
-    }
-
     /** Something is wrong. */
     public void met(Message problem) throws IOException, InterruptedException {
         if (!text.equals(problem)) {

@@ -187,6 +187,12 @@ public final class ReadTopic {
     private boolean assign(Consumer<byte[], byte[]> consumer) throws IOException, InterruptedException {
         List<PartitionInfo> partitions = consumer.partitionsFor(source.topic());
         if (partitions == null || partitions.isEmpty()) {
+            if (!source.fromStart()
+                    && newest.keySet().stream().noneMatch(key -> key.startsWith(source.topic() + "/"))) {
+                identity.forget();
+                begin(0, 0); // all messages of a topic that is made later are newer than the contract
+                handOver.close();
+            }
             if (SteadyTime.now().isAfter(begun.plus(UNTIL_MISSED))) {
                 obstacle.met(Message.of("collect.no-topic").with("topic", source.topic()));
             }

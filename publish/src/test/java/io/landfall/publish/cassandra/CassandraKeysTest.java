@@ -3,10 +3,10 @@ package io.landfall.publish.cassandra;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import io.landfall.publish.FolderAsHdfs;
 import io.landfall.publish.RandomHistory;
 import io.landfall.publish.RandomHistory.Order;
 import io.landfall.publish.ledger.PublishLedger;
+import io.landfall.servers.FolderAsHdfs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.landfall.publish;
+package io.landfall.servers;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -23,18 +23,23 @@ public final class FolderAsHdfs implements AutoCloseable {
     private final HttpServer server;
     private volatile boolean isLost;
 
+    /** Starts to serve a folder. */
     public FolderAsHdfs(Path folder) throws IOException {
         this.folder = folder;
+        System.setProperty("sun.net.httpserver.nodelay", "true"); // or each reply waits for a delayed ACK
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(ROOT, this::answer);
         server.start();
     }
 
+    /** A client for the root {@code /landfall}. */
     public WebHdfs client() {
-        return new WebHdfs(
-                new JsonHttpClient(),
-                URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
-                "/landfall");
+        return new WebHdfs(new JsonHttpClient(), address(), "/landfall");
+    }
+
+    /** Where it listens. */
+    public URI address() {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
     /** Whether parts can't be read. */
@@ -47,7 +52,9 @@ public final class FolderAsHdfs implements AutoCloseable {
                 exchange.getRequestURI().getPath().substring(ROOT.length()).replaceAll("^/", ""));
         byte[] body = new byte[0];
         int status = 200;
-        if (!Files.exists(path)) {
+        if (!exchange.getRequestMethod().equals("GET")) {
+            body = text(change(exchange, path));
+        } else if (!Files.exists(path)) {
             status = 404;
         } else if (isLost && path.toString().endsWith(".parquet")) {
             status = 500;
@@ -61,6 +68,25 @@ public final class FolderAsHdfs implements AutoCloseable {
         exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
+    }
+
+    private String change(HttpExchange exchange, Path path) throws IOException {
+        String[] query = exchange.getRequestURI().getQuery().split("&", -1);
+        return switch (query[0]) {
+            case "op=CREATE" ->
+                "{\"Location\":\"" + address() + exchange.getRequestURI().getRawPath() + "?content\"}";
+            case "content" -> {
+                Files.createDirectories(path.getParent());
+                Files.write(path, exchange.getRequestBody().readAllBytes());
+                yield "";
+            }
+            case "op=RENAME" -> {
+                Path target = folder.resolve(query[1].replace("destination=/landfall/", ""));
+                yield "{\"boolean\":" + (!Files.exists(target) && path.toFile().renameTo(target.toFile())) + "}";
+            }
+            case "op=DELETE" -> "{\"boolean\":" + Files.deleteIfExists(path) + "}";
+            default -> throw new IOException("unsupported: " + query[0]);
+        };
     }
 
     private static byte[] listing(Path folder) throws IOException {

@@ -1,4 +1,4 @@
-package io.landfall.report.service;
+package io.landfall.servers;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,7 +15,7 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /** A Kafka broker as a process of its own, on loopback. */
-final class KafkaBroker implements AutoCloseable {
+public final class KafkaBroker implements AutoCloseable {
     private static final int PATIENCE_SECONDS = 60;
 
     private final Process process;
@@ -26,7 +26,8 @@ final class KafkaBroker implements AutoCloseable {
         this.address = address;
     }
 
-    static KafkaBroker start(Path folder) throws IOException, InterruptedException {
+    /** Starts it from the class path of the tests. */
+    public static KafkaBroker start(Path folder) throws IOException, InterruptedException {
         int port;
         int controller;
         // Both are open at once, so that they differ.
@@ -58,12 +59,13 @@ final class KafkaBroker implements AutoCloseable {
         return new KafkaBroker(java(folder, "kafka.Kafka", List.of(settings.toString())), "127.0.0.1:" + port);
     }
 
-    String address() {
+    /** As {@code host:port}. */
+    public String address() {
         return address;
     }
 
     /** Makes topics; waits until the broker is up. */
-    void create(Collection<String> topics) throws InterruptedException, ExecutionException {
+    public void create(Collection<String> topics) throws InterruptedException, ExecutionException {
         try (Admin admin = Admin.create(Map.of(
                 AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
                 address,
