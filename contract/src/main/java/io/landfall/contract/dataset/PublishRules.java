@@ -16,6 +16,8 @@ import java.util.Optional;
  * @param month a column with dates, if there is such a file for each month and not for each file that came
  * @param cassandra a table in Cassandra that has them, too
  * @param exactCsv whether CSV files are for programs: texts that look like formulas get no apostrophe
+ * @param titles whether workbooks have the titles of columns, and days as their readers write them
+ * @param widen whether a column in PostgreSQL is widened for another type of number, in place of a second column
  */
 public record PublishRules(
         boolean database,
@@ -25,7 +27,9 @@ public record PublishRules(
         List<Kind> files,
         Optional<String> month,
         Optional<KeyTable> cassandra,
-        boolean exactCsv) {
+        boolean exactCsv,
+        boolean titles,
+        boolean widen) {
     /** All rows are in PostgreSQL. */
     public static final PublishRules DEFAULT = new PublishRules(
             true, Optional.empty(), 1, Optional.empty(), List.of(), Optional.empty(), Optional.empty());
@@ -44,7 +48,7 @@ public record PublishRules(
             List<Kind> files,
             Optional<String> month,
             Optional<KeyTable> cassandra) {
-        this(database, last, every, sameKey, files, month, cassandra, false);
+        this(database, last, every, sameKey, files, month, cassandra, false, false, false);
     }
 
     /**

@@ -42,7 +42,9 @@ final class PublishRulesParser {
                 kinds,
                 month,
                 keyTable(document, problems, publish.appendProperty("cassandra"), key),
-                document.at(publish.appendProperty("exactCsv")).asBoolean(false));
+                document.at(publish.appendProperty("exactCsv")).asBoolean(false),
+                document.at(publish.appendProperty("headers")).asText().equals("titles"),
+                document.at(publish.appendProperty("widen")).asBoolean(false));
     }
 
     private static Optional<KeyTable> keyTable(

@@ -73,7 +73,7 @@ public final class FolderTarget implements Target {
         this(outbox, language, BETWEEN_MONTHS);
     }
 
-    /** Waits so long before it writes the monthly files of a dataset again. */
+    /** Waits at most so long before it writes the monthly files of a dataset again. */
     public FolderTarget(Path outbox, String language, Duration betweenMonths) {
         this.outbox = outbox;
         this.language = language;
@@ -84,6 +84,7 @@ public final class FolderTarget implements Target {
      * What there is of a dataset.
      *
      * @param sameKey the rule that the monthly files follow
+     * @param titles of the columns in workbooks, if they have titles
      * @param units that were published
      * @param files the newest generation of each file, by its id
      */
@@ -92,20 +93,32 @@ public final class FolderTarget implements Target {
             Optional<String> month,
             Optional<SameKey> sameKey,
             boolean exactCsv,
+            Optional<Map<String, String>> titles,
             Set<String> units,
             Map<String, Output> files) {
-        Index(PublishRules rules) {
+        Index(Dataset dataset) {
+            this(dataset.rules(), titlesOf(dataset));
+        }
+
+        private Index(PublishRules rules, Optional<Map<String, String>> titles) {
             this(
                     rules.files(),
                     rules.month(),
                     rules.month().flatMap(column -> rules.sameKey()),
                     rules.exactCsv(),
+                    titles,
                     new TreeSet<>(),
                     new TreeMap<>());
         }
 
-        boolean follows(PublishRules rules) {
-            return kinds.equals(rules.files())
+        private static Optional<Map<String, String>> titlesOf(Dataset dataset) {
+            return dataset.rules().titles() ? Optional.of(dataset.titles()) : Optional.empty();
+        }
+
+        boolean follows(Dataset dataset) {
+            PublishRules rules = dataset.rules();
+            return titles.equals(titlesOf(dataset))
+                    && kinds.equals(rules.files())
                     && month.equals(rules.month())
                     && exactCsv == rules.exactCsv()
                     && (month.isEmpty() || sameKey.equals(rules.sameKey()));
@@ -151,14 +164,14 @@ public final class FolderTarget implements Target {
     private MonthlyRows monthly(Dataset dataset) {
         PublishRules rules = dataset.rules();
         return monthly.computeIfAbsent(
-                dataset.name(), name -> new MonthlyRows(language, rules.month().orElseThrow(), rules.sameKey()));
+                dataset.name(),
+                name -> new MonthlyRows(language, rules.month().orElseThrow(), rules.sameKey(), betweenMonths));
     }
 
     /** Starts a dataset anew; its files are written without a pause. */
     private void forget(String dataset) {
         open.remove(dataset);
         monthly.remove(dataset);
-        written.remove(folder(dataset));
     }
 
     /** Reads an index. People may have changed it: one that is damaged, or names other places, counts as missing. */
@@ -194,14 +207,14 @@ public final class FolderTarget implements Target {
             return Wanted.NONE;
         }
         Index before = open.get(dataset.name());
-        Index index = before != null ? before : read(dataset.name(), file).orElse(new Index(rules));
-        if (!index.follows(rules)) {
+        Index index = before != null ? before : read(dataset.name(), file).orElse(new Index(dataset));
+        if (!index.follows(dataset)) {
             for (String name : index.names()) {
                 remove(dataset.name(), name);
             }
             Files.delete(file);
             forget(dataset.name());
-            index = new Index(rules);
+            index = new Index(dataset);
         }
         boolean isNew = open.put(dataset.name(), index) == null;
         if (rules.files().isEmpty()) {
@@ -302,14 +315,18 @@ public final class FolderTarget implements Target {
                 source);
     }
 
+    @Override
+    public boolean isDue(String dataset) {
+        MonthlyRows months = monthly.get(dataset);
+        return months != null && months.isDue();
+    }
+
     private boolean hasOutdatedMonths(Dataset dataset) {
         return dataset.rules().month().isPresent() && monthly(dataset).isOutdated();
     }
 
     private void writeMonths(Dataset dataset, LocalParts parts) throws IOException, InterruptedException, SQLException {
-        Path folder = folder(dataset.name());
-        Instant due = written.getOrDefault(folder, Instant.EPOCH).plus(betweenMonths);
-        if (!hasOutdatedMonths(dataset) || Instant.now().isBefore(due)) {
+        if (!hasOutdatedMonths(dataset) || monthly(dataset).postpone()) {
             return;
         }
         List<MonthlyRows.Input> files = open(dataset.name()).files().values().stream()
@@ -322,7 +339,6 @@ public final class FolderTarget implements Target {
                 remove(dataset.name(), month);
             }
         });
-        written.put(folder, Instant.now());
     }
 
     private String freeName(Index index, FileRef file) {
@@ -346,7 +362,7 @@ public final class FolderTarget implements Target {
             }
         }
         for (Kind kind : kinds) {
-            Path made = rows.write(kind, dataset.rules().exactCsv());
+            Path made = rows.write(kind, dataset);
             folder.put(name, kind, made);
             Files.delete(made);
         }
@@ -375,7 +391,7 @@ public final class FolderTarget implements Target {
         Path file = Files.createDirectories(folder(dataset.name())).resolve(INDEX);
         if (hasOutdatedMonths(dataset) && !Files.exists(file)) {
             // Without an index, a month that fails would have all others written again in each round.
-            Files.write(file, Json.bytes(new Index(dataset.rules())));
+            Files.write(file, Json.bytes(new Index(dataset)));
             written.remove(file);
         }
         writeMonths(dataset, parts);

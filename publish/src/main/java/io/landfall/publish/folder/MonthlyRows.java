@@ -2,10 +2,13 @@ package io.landfall.publish.folder;
 
 import io.landfall.contract.current.FileOrder;
 import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.schedule.SteadyTime;
 import io.landfall.publish.target.LocalParts;
 import io.landfall.publish.target.UnpublishableException;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,6 +23,12 @@ import java.util.TreeSet;
  * has no rows, because its rows replace others there.
  */
 final class MonthlyRows {
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(10);
+
+    /** A pause is this much longer than the writing before it. */
+    private static final int PAUSE_FACTOR = 10;
+
+    private final Duration maxPause;
     private final String language;
     private final String dateColumn;
     private final Optional<SameKey> sameKey;
@@ -28,7 +37,11 @@ final class MonthlyRows {
     /** Of each month's replaced rows. Not stored, since a crash could leave them behind the files. */
     private final Map<String, String> checksums = new HashMap<>();
 
-    MonthlyRows(String language, String dateColumn, Optional<SameKey> sameKey) {
+    private Instant pauseEnd = Instant.MIN;
+    private boolean isPostponed;
+
+    MonthlyRows(String language, String dateColumn, Optional<SameKey> sameKey, Duration maxPause) {
+        this.maxPause = maxPause;
         this.language = language;
         this.dateColumn = dateColumn;
         this.sameKey = sameKey;
@@ -47,6 +60,17 @@ final class MonthlyRows {
         outdated.addAll(months);
     }
 
+    /** Postpones an update during the pause after the last one; false if the pause is over. */
+    boolean postpone() {
+        isPostponed = SteadyTime.now().isBefore(pauseEnd);
+        return isPostponed;
+    }
+
+    /** Whether a postponed update is due. */
+    boolean isDue() {
+        return isPostponed && !SteadyTime.now().isBefore(pauseEnd);
+    }
+
     boolean isOutdated() {
         return !outdated.isEmpty();
     }
@@ -54,6 +78,7 @@ final class MonthlyRows {
     /** Writes the outdated months, given all files of the dataset. A month that fails stays outdated, and delays no other. */
     void update(List<Input> files, LocalParts parts, Writer writer)
             throws IOException, InterruptedException, SQLException {
+        Instant begin = SteadyTime.now();
         List<Input> sorted =
                 files.stream().sorted(Comparator.comparing(Input::order)).toList();
         Optional<ReplacedRows> replaced =
@@ -75,6 +100,10 @@ final class MonthlyRows {
         if (refusal.isPresent()) {
             throw refusal.get();
         }
+        Duration pause = Duration.between(begin, SteadyTime.now())
+                .multipliedBy(PAUSE_FACTOR)
+                .plus(MIN_PAUSE);
+        pauseEnd = SteadyTime.now().plus(pause.compareTo(maxPause) < 0 ? pause : maxPause);
     }
 
     /** Finds the replaced rows, and notes the months in which they have changed. */

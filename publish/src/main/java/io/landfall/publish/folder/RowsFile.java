@@ -9,6 +9,7 @@ import io.landfall.publish.table.RowsWorkbook;
 import io.landfall.publish.table.RowsWorkbook.Heading;
 import io.landfall.publish.target.LocalParts;
 import io.landfall.publish.target.Queries;
+import io.landfall.publish.target.Target;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -24,7 +25,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes rows as people want them, in the language and with the numbers of its readers. */
 final class RowsFile {
@@ -173,14 +176,14 @@ final class RowsFile {
         }
     }
 
-    /** Writes a file on this machine; {@code exactCsv} leaves texts that look like formulas as they are. */
-    Path write(Kind kind, boolean exactCsv) throws IOException, SQLException {
+    /** Writes a file on this machine, as the rules of its dataset ask. */
+    Path write(Kind kind, Target.Dataset dataset) throws IOException, SQLException {
         Path file = parts.file("rows" + kind.suffix());
         // DuckDB reserves up to half a megabyte for each column, of which few rows use little.
         parts.allowExtraMemory(count() * columns.size() <= MAX_CELLS_IN_MEMORY ? columns.size() / 2 : 0);
         switch (kind) {
-            case XLSX -> workbook(file);
-            case CSV -> csv(file, exactCsv);
+            case XLSX -> workbook(file, dataset);
+            case CSV -> csv(file, dataset.rules().exactCsv());
             case PARQUET ->
                 copy(
                         names(),
@@ -191,13 +194,22 @@ final class RowsFile {
         return file;
     }
 
-    private void workbook(Path file) throws IOException, SQLException {
+    private void workbook(Path file, Target.Dataset dataset) throws IOException, SQLException {
         boolean isRussian = language.equals(RUSSIAN);
-        try (RowsWorkbook workbook = new RowsWorkbook(Files.newOutputStream(file))) {
+        Map<String, String> titles = dataset.rules().titles() ? dataset.titles() : Map.of();
+        UnaryOperator<String> title = name -> titles.getOrDefault(name, name);
+        UnaryOperator<String> titlesOfKey =
+                names -> Stream.of(names.split(", ", -1)).map(title).collect(Collectors.joining(", "));
+        try (OutputStream out = Files.newOutputStream(file);
+                RowsWorkbook workbook =
+                        dataset.rules().titles() ? RowsWorkbook.forReaders(out, language) : new RowsWorkbook(out)) {
             try (PreparedStatement select =
                             parts.duckdb().prepareStatement(selectGood(LocalParts.forJava(columns.keySet(), columns)));
                     ResultSet rows = select.executeQuery()) {
-                workbook.sheet(isRussian ? "Строки" : "Rows", List.of(), rows);
+                workbook.sheet(
+                        isRussian ? "Строки" : "Rows",
+                        columns.keySet().stream().map(title).map(Heading::new).toList(),
+                        rows);
             }
             if (!rejected.isEmpty()) {
                 List<Heading> headings = new ArrayList<>();
@@ -205,7 +217,7 @@ final class RowsFile {
                     headings.add(new Heading(isRussian ? "Файл" : "File"));
                 }
                 headings.add(new Heading(isRussian ? "Строка файла" : "Line"));
-                headings.add(new Heading(isRussian ? "Столбец" : "Column"));
+                headings.add(new Heading(isRussian ? "Столбец" : "Column", titlesOfKey));
                 headings.add(new Heading(isRussian ? "Значение" : "Value"));
                 headings.add(new Heading(isRussian ? "Причина" : "Reason", this::reason));
                 headings.add(new Heading(isRussian ? "Запись" : "Record"));

@@ -85,6 +85,7 @@ public final class PublishLedger {
             Look before = looks.get(dataset);
             Instant now = clock.instant();
             if (before != null
+                    && !target.isDue(dataset)
                     && before.changed().equals(changed)
                     && now.isBefore(before.at().plus(LOOK_AGAIN))) {
                 continue;

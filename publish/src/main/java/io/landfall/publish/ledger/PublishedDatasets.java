@@ -1,5 +1,6 @@
 package io.landfall.publish.ledger;
 
+import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.dataset.PublishRules;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +21,7 @@ final class PublishedDatasets {
     private static final Logger LOG = LoggerFactory.getLogger(PublishedDatasets.class);
 
     private final ContractStore contracts;
-    private final Map<String, PublishRules> rules = new HashMap<>();
+    private final Map<String, Target.Dataset> datasets = new HashMap<>();
     private int known;
 
     /** Reads contracts here. */
@@ -33,11 +35,15 @@ final class PublishedDatasets {
         if (next.isEmpty()) {
             return false;
         }
-        rules.clear();
+        datasets.clear();
         for (Map.Entry<String, String> each : next.get().contracts().entrySet()) {
             try {
                 DatasetContract contract = contracts.contract(each.getKey(), each.getValue());
-                rules.put(each.getKey(), contract.arrival().publish());
+                Map<String, String> titles =
+                        contract.columns().stream().collect(Collectors.toMap(Column::name, Column::title));
+                datasets.put(
+                        each.getKey(),
+                        new Target.Dataset(each.getKey(), contract.arrival().publish(), titles));
             } catch (InvalidContractException e) {
                 LOG.warn("the contract of {} is not supported; its rows are published as usual", each.getKey(), e);
             }
@@ -48,6 +54,6 @@ final class PublishedDatasets {
 
     /** A dataset with its rules; those without a contract in force have the usual ones. */
     Target.Dataset of(String dataset) {
-        return new Target.Dataset(dataset, rules.getOrDefault(dataset, PublishRules.DEFAULT));
+        return datasets.getOrDefault(dataset, new Target.Dataset(dataset, PublishRules.DEFAULT, Map.of()));
     }
 }

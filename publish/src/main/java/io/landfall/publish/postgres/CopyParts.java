@@ -76,6 +76,9 @@ final class CopyParts {
 
     private void copy(Dataset of, Part part) throws IOException, InterruptedException, SQLException {
         String source = parts.rows(List.of(part));
+        if (of.rules().widen() && part.kind() == Part.Kind.CURATED) {
+            source = new WidenNumbers(postgres, of.name()).fit(source, parts.columns(source));
+        }
         Map<String, String> columns = parts.columns(source);
         String rows = source
                 + " AS part JOIN chosen ON part._file_id = chosen.file_id AND part._generation = chosen.generation";

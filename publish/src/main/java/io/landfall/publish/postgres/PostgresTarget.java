@@ -369,6 +369,7 @@ public final class PostgresTarget implements Target {
                                 + " WHERE dataset = ? AND status IN ('sealed', 'unpublished') AND sealed_at < ? RETURNING _file",
                         dataset,
                         Timestamp.from(oldest))));
+        inTransaction(() -> new RowTables(connection).comment(dataset, of.titles()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import static io.landfall.publish.target.Queries.quoted;
 
 import io.landfall.publish.postgres.TableColumns.StoredColumn;
 import io.landfall.publish.target.Queries;
+import io.landfall.publish.target.StoredText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -13,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The tables with the rows of datasets. Columns are added as parts have them, and never change their type. */
+/** The tables with the rows of datasets. Columns are added as parts have them; only {@link WidenNumbers} changes a type. */
 final class RowTables {
     /** Tables of our own, in the same schema. */
     private static final Set<String> OWN = Set.of("files", "rejects", "parameters", "published", "tables", "datasets");
@@ -116,6 +117,24 @@ final class RowTables {
 
     private static String definition(StoredColumn column) {
         return quoted(column.name()) + " " + column.type();
+    }
+
+    /** Makes the title of each column its comment. */
+    void comment(String dataset, Map<String, String> titles) throws SQLException {
+        String table = name(dataset, fullName(dataset));
+        TableColumns columns = new TableColumns(columns(table));
+        Map<String, String> comments = new LinkedHashMap<>();
+        titles.forEach((name, title) ->
+                columns.holding(name).forEach(column -> comments.put(column.name(), StoredText.withoutNul(title))));
+        List<String> changes = queries.texts(
+                "SELECT format('COMMENT ON COLUMN %s.%I IS %L', attrelid::regclass, attname, title)"
+                        + " FROM unnest(?::name[], ?::text[]) AS wanted (name, title) JOIN pg_attribute ON attname = name"
+                        + " WHERE attrelid = to_regclass('landfall.' || quote_ident(?))"
+                        + " AND coalesce(col_description(attrelid, attnum), '') <> title",
+                comments.keySet().toArray(String[]::new), comments.values().toArray(String[]::new), table);
+        for (String change : changes) {
+            queries.update(change);
+        }
     }
 
     /** Drops all tables of a dataset. */

@@ -53,9 +53,22 @@ public final class RowsWorkbook implements Closeable {
 
     private final OutputStream out;
     private final Workbook workbook;
+    private final String dayFormat;
+    private final String integerFormat;
 
     /** Writes to a stream, and closes it in the end. */
     public RowsWorkbook(OutputStream out) {
+        this(out, "yyyy-mm-dd", "0");
+    }
+
+    /** A workbook with separators of thousands in decimals, and with days as the readers of a language write them. */
+    public static RowsWorkbook forReaders(OutputStream out, String language) {
+        return new RowsWorkbook(out, language.equals("ru") ? "dd\\.mm\\.yyyy" : "yyyy-mm-dd", "#,##0");
+    }
+
+    private RowsWorkbook(OutputStream out, String dayFormat, String integerFormat) {
+        this.dayFormat = dayFormat;
+        this.integerFormat = integerFormat;
         this.out = out;
         this.workbook = new Workbook(out, "Landfall", "1.0");
     }
@@ -100,10 +113,18 @@ public final class RowsWorkbook implements Closeable {
     }
 
     private enum Kind {
-        DAY,
-        TIME,
-        ZONED_TIME,
-        OTHER
+        DAY(12),
+        TIME(24),
+        ZONED_TIME(24),
+        TEXT(24),
+        OTHER(15);
+
+        /** In characters. Spreadsheets show ### for a number or time that does not fit. */
+        private final int width;
+
+        Kind(int width) {
+            this.width = width;
+        }
     }
 
     /**
@@ -132,6 +153,7 @@ public final class RowsWorkbook implements Closeable {
                 case Types.DATE -> Kind.DAY;
                 case Types.TIMESTAMP -> type.equals("timestamptz") ? Kind.ZONED_TIME : Kind.TIME;
                 case Types.TIMESTAMP_WITH_TIMEZONE -> Kind.ZONED_TIME;
+                case Types.VARCHAR -> Kind.TEXT;
                 default -> Kind.OTHER;
             };
             columns[i] =
@@ -144,7 +166,13 @@ public final class RowsWorkbook implements Closeable {
         Worksheet sheet = workbook.newWorksheet(title);
         sheet.freezePane(0, 1);
         for (int i = 0; i < columns.length; i++) {
-            sheet.width(i, Math.min(40, Math.max(12, columns[i].heading().name().length() + 2)));
+            sheet.width(
+                    i,
+                    Math.min(
+                            40,
+                            Math.max(
+                                    columns[i].kind().width,
+                                    columns[i].heading().name().length() + 2)));
             sheet.value(0, i, text(columns[i].heading().name()));
             sheet.style(0, i).bold().fillColor(HEADER).set();
         }
@@ -161,7 +189,7 @@ public final class RowsWorkbook implements Closeable {
                         ? time.withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime()
                         : value;
             }
-            case OTHER -> {
+            case TEXT, OTHER -> {
                 Object value = rows.getObject(column);
                 boolean isPlain = value == null || value instanceof Number || value instanceof Boolean;
                 yield isPlain ? value : rows.getString(column);
@@ -177,26 +205,26 @@ public final class RowsWorkbook implements Closeable {
         return year > 0 ? "infinity" : "-infinity";
     }
 
-    private static void write(Worksheet sheet, int row, int column, @Nullable Object value) {
+    private void write(Worksheet sheet, int row, int column, @Nullable Object value) {
         if (value instanceof Number number && fits(number)) {
             sheet.value(row, column, number);
             if (number instanceof BigDecimal decimal && decimal.scale() > 0) {
                 sheet.style(row, column)
-                        .format("0." + "0".repeat(decimal.scale()))
+                        .format(integerFormat + "." + "0".repeat(decimal.scale()))
                         .set();
             }
         } else if (value instanceof Boolean flag) {
             sheet.value(row, column, flag);
         } else if (value instanceof LocalDate day && fits(day)) {
             sheet.value(row, column, day);
-            sheet.style(row, column).format("yyyy-mm-dd").set();
+            sheet.style(row, column).format(dayFormat).set();
         } else if (value instanceof LocalDateTime time && fits(time.toLocalDate())) {
             sheet.value(row, column, time);
             sheet.style(row, column)
                     .format(
                             time.truncatedTo(ChronoUnit.SECONDS).equals(time)
-                                    ? "yyyy-mm-dd hh:mm:ss"
-                                    : "yyyy-mm-dd hh:mm:ss.000")
+                                    ? dayFormat + " hh:mm:ss"
+                                    : dayFormat + " hh:mm:ss.000")
                     .set();
         } else if (value != null) {
             writeText(

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** A place for the rows that count. What it has is compared with the ledger, so that it can be new, or lost, at any time. */
@@ -15,8 +16,9 @@ public interface Target extends AutoCloseable {
      * A dataset whose rows are published.
      *
      * @param rules of the contract that is in force
+     * @param titles what people call the declared columns, by name
      */
-    record Dataset(String name, PublishRules rules) {}
+    record Dataset(String name, PublishRules rules, Map<String, String> titles) {}
 
     /** Which units of a dataset a target wants. */
     enum Wanted {
@@ -60,6 +62,11 @@ public interface Target extends AutoCloseable {
 
     /** Removes rows that were sealed before a time. Called after all units that were due. */
     void finish(Dataset dataset, Instant kept, LocalParts parts) throws IOException, InterruptedException, SQLException;
+
+    /** Whether {@link #finish} has postponed work that is due now. */
+    default boolean isDue(String dataset) {
+        return false;
+    }
 
     @Override
     void close() throws SQLException;

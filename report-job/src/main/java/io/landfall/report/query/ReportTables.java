@@ -2,14 +2,20 @@ package io.landfall.report.query;
 
 import static io.landfall.report.query.ReportRows.TIME;
 import static org.apache.spark.sql.functions.array;
+import static org.apache.spark.sql.functions.array_join;
+import static org.apache.spark.sql.functions.coalesce;
 import static org.apache.spark.sql.functions.col;
 import static org.apache.spark.sql.functions.concat_ws;
 import static org.apache.spark.sql.functions.count;
 import static org.apache.spark.sql.functions.inline;
 import static org.apache.spark.sql.functions.lit;
+import static org.apache.spark.sql.functions.map;
 import static org.apache.spark.sql.functions.max;
 import static org.apache.spark.sql.functions.min;
+import static org.apache.spark.sql.functions.split;
 import static org.apache.spark.sql.functions.struct;
+import static org.apache.spark.sql.functions.transform;
+import static org.apache.spark.sql.functions.try_element_at;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
@@ -186,7 +192,18 @@ final class ReportTables {
         Dataset<Row> all = rows().rejected()
                 .map(replaced -> quarantined.unionByName(replaced, true))
                 .orElse(quarantined);
-        return Explanations.addTo(all).join(files, CuratedRows.FILE_ID).withColumnRenamed("column", "column_name");
+        return Explanations.addTo(all)
+                .join(files, CuratedRows.FILE_ID)
+                .withColumnRenamed("column", "column_name")
+                .withColumn("column_title", titles(col("column_name")));
+    }
+
+    /** The titles of a column, or of the columns of a key. */
+    private org.apache.spark.sql.Column titles(org.apache.spark.sql.Column names) {
+        org.apache.spark.sql.Column byName = map(source.contract().columns().stream()
+                .flatMap(column -> Stream.of(lit(column.name()), lit(column.title())))
+                .toArray(org.apache.spark.sql.Column[]::new));
+        return array_join(transform(split(names, ", "), name -> coalesce(try_element_at(byName, name), name)), ", ");
     }
 
     /** Values of the files' companions. */
