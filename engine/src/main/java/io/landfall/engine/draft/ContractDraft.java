@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -40,6 +41,7 @@ import java.util.TreeSet;
  */
 public record ContractDraft(String yaml, DatasetContract contract, List<ContractTrial> trials, List<Message> waiting) {
     private static final int MOST_REJECTS = 20;
+    private static final int MAX_MONTHLY_ROWS = 100_000;
 
     /**
      * Drafts a contract from all rows of some files. The first one gives the declared spelling.
@@ -73,11 +75,33 @@ public record ContractDraft(String yaml, DatasetContract contract, List<Contract
             open.add(Question.Kind.DECIMAL.topic(""));
         }
         DraftWriter writer = new DraftWriter(kinds, first, columns.withNotation(first.dialect()), open, companions);
-        String yaml = writer.write(
-                dataset.isEmpty() ? CleanNames.dataset(kinds.get(0).stem()) : dataset,
-                columns.drafts(first),
-                columns.leftOut());
-        return tried(yaml, files);
+        String name = dataset.isEmpty() ? CleanNames.dataset(kinds.get(0).stem()) : dataset;
+        List<ColumnDraft> drafts = columns.drafts(first);
+        ContractDraft draft = tried(writer.write(name, drafts, columns.leftOut(), Optional.empty()), files);
+        return draft.monthColumn()
+                .map(month -> writer.write(name, drafts, columns.leftOut(), Optional.of(month)))
+                .map(yaml -> new ContractDraft(yaml, read(yaml), draft.trials, draft.waiting))
+                .orElse(draft);
+    }
+
+    /** The report's column of dates, if the table is no recording, and gives a few monthly workbooks of a handy size. */
+    private Optional<String> monthColumn() {
+        Optional<String> time = contract.report()
+                .filter(report -> report.form().equals("table-summary") && trial().rows() <= MAX_MONTHLY_ROWS)
+                .map(report -> report.columns().get("time"));
+        return time.filter(name -> trial().stored().result().columns().stream()
+                .filter(column -> column.name().equals(name) && !column.least().isEmpty())
+                .anyMatch(column -> months(column.most()) - months(column.least()) < 12));
+    }
+
+    /** Months since the year 0, of a day or time in ISO 8601. */
+    private static int months(String time) {
+        int dash = time.indexOf('-', 1);
+        return 12 * Integer.parseInt(time, 0, dash, 10) + Integer.parseInt(time, dash + 1, dash + 3, 10);
+    }
+
+    private static DatasetContract read(String yaml) {
+        return ContractReader.read("the draft", yaml.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Adds the tables of a file to the columns, and returns the first. */
@@ -124,7 +148,7 @@ public record ContractDraft(String yaml, DatasetContract contract, List<Contract
     }
 
     private static ContractDraft tried(String yaml, List<SourceFile> files) throws IOException {
-        DatasetContract contract = ContractReader.read("the draft", yaml.getBytes(StandardCharsets.UTF_8));
+        DatasetContract contract = read(yaml);
         List<ContractTrial> trials = new ArrayList<>();
         Map<String, Message> waiting = new LinkedHashMap<>();
         Decisions.Asker assume = question -> {

@@ -51,8 +51,10 @@ final class DraftWriter {
      * The whole document.
      *
      * @param leftOut numbers of the fields that have neither a name nor a value
+     * @param month the column by whose months workbooks are written; without it each file has one
      */
-    String write(String dataset, List<ColumnDraft> columns, List<Integer> leftOut) {
+    String write(String dataset, List<ColumnDraft> columns, List<Integer> leftOut, Optional<String> month) {
+        yaml.setLength(0);
         // A file that is named by its date says nothing of its dataset, nor does the number of one among others.
         String source = kind.stem().matches(".*\\p{L}{2}.*") ? kind.stem().replaceFirst("[-_ .\\d]+$", "") : dataset;
         String title = source.replace('_', ' ').replace('-', ' ').strip();
@@ -77,7 +79,8 @@ final class DraftWriter {
         properties.addAll(unpivot(columns));
         properties.addAll(report(columns));
         properties.add("  - property: landfall.publish");
-        properties.add("    value: {files: [xlsx]}");
+        properties.add("    value: {files: [xlsx], "
+                + month.map(name -> "month: " + text(name) + ", ").orElse("") + "headers: titles, widen: true}");
         if (!properties.isEmpty()) {
             line("");
             line("customProperties:");

@@ -9,6 +9,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DateLanguage;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.dataset.PublishRules;
 import io.landfall.engine.trial.ContractTrial;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.format.source.BytesOriginal;
@@ -278,6 +279,23 @@ class ContractDraftTest {
                 .doesNotContain("trailer")
                 .contains("{form: table-summary, columns: {time: data, category: magazin}}");
         assertThat(draft("Продажи_12.csv", sales.toString()).yaml()).doesNotContain("trailer");
+    }
+
+    @Test
+    void asksForMonthlyWorkbooksIfTheDatesLieWithinAYear() throws IOException {
+        String rows = "day,item,amount\n2025-12-30,tea,4\n2025-12-31,jam,7\n%s,rye,5\n";
+        PublishRules monthly = draft("sales.csv", rows.formatted("2026-01-15"))
+                .contract()
+                .arrival()
+                .publish();
+        PublishRules byFile = draft("sales.csv", rows.formatted("1985-01-15"))
+                .contract()
+                .arrival()
+                .publish();
+
+        assertThat(monthly.month()).contains("day");
+        assertThat(byFile.month()).isEmpty();
+        assertThat(List.of(monthly, byFile)).allMatch(rules -> rules.titles() && rules.widen());
     }
 
     @Test
