@@ -45,7 +45,9 @@ public interface Target extends AutoCloseable {
     Set<String> published(String dataset) throws IOException, InterruptedException, SQLException;
 
     /**
-     * Publishes sealed and withdrawn files of one unit, as far as no newer generation of them is there. Files can come again.
+     * Publishes sealed and withdrawn files of one unit, as far as no newer generation of them is there. Files can come again,
+     * and in any order. A sealed file replaces its older rows; any other removes them. A part can hold rows of several files, so filter
+     * {@link LocalParts#rows} by {@code _file_id} and {@code _generation}.
      *
      * @throws UnpublishableException if one of the files is refused
      * @throws IOException if HDFS or the target is down
@@ -57,7 +59,7 @@ public interface Target extends AutoCloseable {
     void setAside(Dataset dataset, LedgerEntry entry, LocalParts parts)
             throws IOException, InterruptedException, SQLException;
 
-    /** Records that all files of a unit are published. */
+    /** Records that all files of a unit are published, in the target itself, so that a lost target is filled again. */
     void markPublished(Dataset dataset, String unit) throws IOException, InterruptedException, SQLException;
 
     /** Removes rows that were sealed before a time. Called after all units that were due. */
