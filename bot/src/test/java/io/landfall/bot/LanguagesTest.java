@@ -2,8 +2,8 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.person.Role;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.command.Role;
 import io.landfall.contract.layout.FileRef;
 import java.nio.file.Path;
 import java.util.List;

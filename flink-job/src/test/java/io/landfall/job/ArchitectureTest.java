@@ -22,11 +22,11 @@ class ArchitectureTest {
     void noStageSeesALaterOne() {
         for (int stage = 0; stage < STAGES.size() - 1; stage++) {
             String[] later = STAGES.subList(stage + 1, STAGES.size()).stream()
-                    .map(name -> ROOT + name)
+                    .map(name -> ROOT + name + "..")
                     .toArray(String[]::new);
             noClasses()
                     .that()
-                    .resideInAPackage(ROOT + STAGES.get(stage))
+                    .resideInAPackage(ROOT + STAGES.get(stage) + "..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage(later)
@@ -36,7 +36,7 @@ class ArchitectureTest {
 
     @Test
     void eventsAndSettingsSeeNoStage() {
-        String[] stages = STAGES.stream().map(name -> ROOT + name).toArray(String[]::new);
+        String[] stages = STAGES.stream().map(name -> ROOT + name + "..").toArray(String[]::new);
         noClasses()
                 .that()
                 .resideInAnyPackage(ROOT + "event", ROOT + "config")
@@ -50,7 +50,7 @@ class ArchitectureTest {
     void onlyLandingAndStorageKnowHadoop() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + "landing", ROOT + "storage")
+                .resideOutsideOfPackages(ROOT + "landing..", ROOT + "storage")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.hadoop..")

@@ -16,7 +16,7 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.Hdfs.Child;
 import io.landfall.job.config.JobSettings;
-import io.landfall.job.landing.FileHistory;
+import io.landfall.job.landing.history.FileHistory;
 import io.landfall.job.migration.Migration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -11,7 +11,7 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.correction.ExportRejects;
-import io.landfall.job.landing.EraseCopies;
+import io.landfall.job.landing.unit.EraseCopies;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

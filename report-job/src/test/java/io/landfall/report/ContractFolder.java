@@ -6,6 +6,8 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
+import io.landfall.report.job.Contracts;
+import io.landfall.report.job.ContractsInForce;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

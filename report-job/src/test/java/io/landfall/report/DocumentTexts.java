@@ -1,5 +1,6 @@
 package io.landfall.report;
 
+import io.landfall.report.job.ReportOutcome;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.RowCounts;
-import io.landfall.report.ReportOutcome.Ready;
+import io.landfall.report.job.ReportJob;
+import io.landfall.report.job.ReportOutcome.Ready;
+import io.landfall.report.job.ReportScope;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;

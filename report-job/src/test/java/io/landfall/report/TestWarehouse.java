@@ -13,6 +13,8 @@ import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.report.job.ReportJob;
+import io.landfall.report.job.ReportScope;
 import io.landfall.report.outbox.Outbox;
 import io.landfall.report.pdf.LibreOffice;
 import io.landfall.report.query.Extent;

@@ -3,6 +3,7 @@ package io.landfall.bot.command;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.command.Verb;
 
 /** A command that people type. */
 public interface BotCommand extends Permitted {
@@ -11,7 +12,7 @@ public interface BotCommand extends Permitted {
 
     /** What it does, in one line of the menu. */
     default String purpose(Texts texts) {
-        return texts.get("command." + word());
+        return Verb.of(word()).map(verb -> texts.said(verb.purpose())).orElseGet(() -> texts.get("command." + word()));
     }
 
     /** How it is typed, with arguments. */

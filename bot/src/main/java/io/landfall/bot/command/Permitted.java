@@ -1,6 +1,6 @@
 package io.landfall.bot.command;
 
-import io.landfall.bot.person.Role;
+import io.landfall.contract.command.Role;
 
 /** Something that not everybody may do. */
 public interface Permitted {

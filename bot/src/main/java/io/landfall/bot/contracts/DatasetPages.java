@@ -9,6 +9,9 @@ import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.json.Json;
@@ -54,29 +57,25 @@ public final class DatasetPages implements WebFeature {
     public void addTo(JavalinDefaultRoutingApi routes) {
         routes.get("/datasets", this::list);
         routes.get("/datasets/{dataset}", this::one);
-        for (String verb : List.of("accept", "pause", "resume", "try")) {
-            routes.post(
-                    "/datasets/{dataset}/" + verb,
-                    context -> commands.answer(context, verb, Map.of("dataset", dataset(context))));
+        for (Verb verb : Verb.all(Verb.Trait.PAGE)) {
+            routes.post("/datasets/{dataset}/" + verb.word(), context -> {
+                Request request = verb.with(Argument.DATASET, dataset(context));
+                commands.answerForm(
+                        context, verb == Verb.REPROCESS ? request.with(Argument.OLDER_CONTRACTS, true) : request);
+            });
         }
-        routes.post(
-                "/datasets/{dataset}/reprocess",
-                context -> commands.answer(
-                        context, "reprocess", Map.of("dataset", dataset(context), "olderContracts", "true")));
         routes.post("/datasets/{dataset}/propose", context -> {
             String column = context.formParam("column");
+            Request request = Verb.PROPOSE.with(Argument.DATASET, dataset(context));
             commands.answer(
                     context,
-                    "propose",
                     column == null
-                            ? Map.of(
-                                    "dataset",
-                                    dataset(context),
-                                    "answers",
+                            ? request.with(
+                                    Argument.ANSWERS,
                                     context.formParams("answer").stream()
                                             .takeWhile(place -> !place.isEmpty())
                                             .collect(Collectors.joining(",")))
-                            : Map.of("dataset", dataset(context), "rename", column + "=" + context.formParam("name")));
+                            : request.with(Argument.RENAME, column + "=" + context.formParam("name")));
         });
     }
 

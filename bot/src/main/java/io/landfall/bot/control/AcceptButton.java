@@ -7,10 +7,12 @@ import io.landfall.bot.database.Transaction;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.OutgoingMessages;
-import io.landfall.bot.person.Role;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.answer.ProposalQuestion;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Role;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.util.ArrayList;
@@ -33,12 +35,12 @@ public final class AcceptButton implements ButtonAction {
 
     @Override
     public String word() {
-        return JobVerb.ACCEPT.word();
+        return Verb.ACCEPT.word();
     }
 
     @Override
     public Role role() {
-        return Role.needed(word());
+        return Verb.ACCEPT.role();
     }
 
     @Override
@@ -62,7 +64,7 @@ public final class AcceptButton implements ButtonAction {
                 transaction,
                 asked.messageKey(),
                 press.chatId(),
-                commands.publish(transaction, asked, word(), arguments.get(), command));
+                commands.publish(transaction, asked, new Request(Verb.ACCEPT, arguments.get()), command));
         return "";
     }
 

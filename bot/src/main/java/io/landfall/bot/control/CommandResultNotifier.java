@@ -2,6 +2,7 @@ package io.landfall.bot.control;
 
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.event.EventReaction;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.StageEvent;
@@ -26,9 +27,9 @@ public final class CommandResultNotifier implements EventReaction {
             String dataset = result.dataset().orElse("");
             if (result.outcome() == Outcome.DONE && dataset.matches(DATASET)) {
                 String verb = result.verb().orElse("");
-                if (verb.equals(JobVerb.PAUSE.word())) {
+                if (verb.equals(Verb.PAUSE.word())) {
                     paused.pause(transaction, dataset, event.time());
-                } else if (verb.equals(JobVerb.RESUME.word())) {
+                } else if (verb.equals(Verb.RESUME.word())) {
                     paused.resume(transaction, dataset, event.time());
                 }
             }

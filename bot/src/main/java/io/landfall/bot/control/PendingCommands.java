@@ -7,9 +7,10 @@ import io.landfall.bot.outgoing.MessageRequest;
 import io.landfall.bot.outgoing.OutgoingEvents;
 import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.person.CommandRecords;
-import io.landfall.bot.person.Role;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.answer.ProposalQuestion;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
@@ -20,7 +21,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** Publishes commands for the other parts of Landfall, and shows each result in the message that answers the command. */
@@ -42,14 +42,10 @@ public final class PendingCommands {
     public record Published(long chatId, String messageKey, PendingCommand command) {}
 
     /** Publishes a command if the person may give it, once for each update from Telegram; returns the first answer. */
-    public Content.Text publish(
-            Transaction transaction,
-            CommandCall asked,
-            String verb,
-            Map<String, String> arguments,
-            PendingCommand command) {
-        Role needed = Role.needed(verb);
-        if (!asked.person().may(needed, Optional.ofNullable(arguments.get("dataset")))) {
+    public Content.Text publish(Transaction transaction, CommandCall asked, Request request, PendingCommand command) {
+        String verb = request.verb().word();
+        Map<String, String> arguments = request.arguments();
+        if (!asked.person().may(request.verb().role(), request.find(Argument.DATASET))) {
             records.refuse(transaction, asked.key(), asked.person().id(), verb + " " + arguments);
             return Content.Text.of(asked.texts().get("not-permitted.dataset"));
         }
@@ -63,9 +59,7 @@ public final class PendingCommands {
                         clock.instant(),
                         EventType.COMMAND.sequence(),
                         new EventData.Command(
-                                verb,
-                                new TreeMap<>(arguments),
-                                "telegram:" + asked.person().id())));
+                                verb, arguments, "telegram:" + asked.person().id())));
         if (find(transaction, commandId).isEmpty()) {
             transaction.update(
                     "insert into chat_command (command_id, chat_id, message_key, body) values (?, ?, ?, ?)",

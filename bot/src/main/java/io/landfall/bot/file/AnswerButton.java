@@ -8,11 +8,13 @@ import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.OutgoingMessages;
-import io.landfall.bot.person.Role;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Role;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.layout.FileRef;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -41,23 +43,12 @@ public final class AnswerButton implements ButtonAction {
                 .toList();
     }
 
-    /** The verb of the command that a button stands for, here and on the page. */
-    static String verb(String action) {
-        return action.startsWith(REOPEN) ? REOPEN : WORD;
-    }
-
-    /** The arguments of that command; empty if there is no such button. */
-    static Optional<Map<String, String>> arguments(FileState state, String action) {
-        if (!action.matches(REOPEN + "-(file|all)")) {
-            return ShownQuestion.arguments(state, action);
-        }
-        return Optional.of(Map.of(
-                "dataset",
-                state.file().dataset(),
-                "fileId",
-                state.file().fileId(),
-                "allFiles",
-                String.valueOf(action.endsWith("all"))));
+    /** The command that a button stands for, here and on the page; empty if there is no such button. */
+    static Optional<Request> request(FileState state, String action) {
+        return action.matches(REOPEN + "-(file|all)")
+                ? Optional.of(FileCommandButton.request(Verb.REOPEN, state.file())
+                        .with(Argument.ALL_FILES, action.endsWith("all")))
+                : ShownQuestion.arguments(state, action).map(arguments -> new Request(Verb.ANSWER, arguments));
     }
 
     @Override
@@ -67,25 +58,24 @@ public final class AnswerButton implements ButtonAction {
 
     @Override
     public Role role() {
-        return Role.needed(WORD);
+        return Verb.ANSWER.role();
     }
 
     @Override
     public String press(Transaction transaction, ButtonCall press) {
         String action = press.argument().substring(press.argument().indexOf(':') + 1);
-        Optional<Map<String, String>> arguments =
-                files.find(transaction, press).flatMap(state -> arguments(state, action));
-        if (arguments.isEmpty()) {
+        Optional<Request> request = files.find(transaction, press).flatMap(state -> request(state, action));
+        if (request.isEmpty()) {
             return press.texts().get("unknown-file");
         }
         CommandCall asked = press.asCommand();
         PendingCommand command = PendingCommand.of(
-                press.texts().get("answer") + ": " + arguments.get().get("dataset"));
+                press.texts().get("answer") + ": " + request.get().get(Argument.DATASET));
         messages.put(
                 transaction,
                 asked.messageKey(),
                 press.chatId(),
-                commands.publish(transaction, asked, verb(action), arguments.get(), command));
+                commands.publish(transaction, asked, request.get(), command));
         return "";
     }
 }

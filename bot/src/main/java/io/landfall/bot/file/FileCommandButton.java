@@ -7,10 +7,12 @@ import io.landfall.bot.control.PendingCommand;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.outgoing.OutgoingMessages;
-import io.landfall.bot.person.Role;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Role;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
-import java.util.Map;
 import java.util.Optional;
 
 /** A button under a file that sends a command about it to the job. */
@@ -20,13 +22,13 @@ public final class FileCommandButton implements ButtonAction {
     static final String INCLUDE = "include";
 
     private final String word;
-    private final String verb;
+    private final Verb verb;
     private final FileStates files;
     private final PendingCommands commands;
     private final OutgoingMessages messages;
 
     private FileCommandButton(
-            String word, String verb, FileStates files, PendingCommands commands, OutgoingMessages messages) {
+            String word, Verb verb, FileStates files, PendingCommands commands, OutgoingMessages messages) {
         this.word = word;
         this.verb = verb;
         this.files = files;
@@ -36,12 +38,12 @@ public final class FileCommandButton implements ButtonAction {
 
     /** Has the file processed again, under the current contract. */
     public static ButtonAction again(FileStates files, PendingCommands commands, OutgoingMessages messages) {
-        return new FileCommandButton(AGAIN, "reprocess", files, commands, messages);
+        return new FileCommandButton(AGAIN, Verb.REPROCESS, files, commands, messages);
     }
 
     /** Lets in a file that no pattern matches. */
     public static ButtonAction include(FileStates files, PendingCommands commands, OutgoingMessages messages) {
-        return new FileCommandButton(INCLUDE, INCLUDE, files, commands, messages);
+        return new FileCommandButton(INCLUDE, Verb.INCLUDE, files, commands, messages);
     }
 
     /** Whether a file waits because no pattern matches it. Release 1.0 reported this without a code. */
@@ -50,10 +52,11 @@ public final class FileCommandButton implements ButtonAction {
     }
 
     /** The job knows the id of a file only after it has taken the file. */
-    static Map<String, String> arguments(String verb, FileRef file) {
-        return verb.equals(INCLUDE)
-                ? Map.of("dataset", file.dataset(), "name", file.name())
-                : Map.of("dataset", file.dataset(), "fileId", file.fileId());
+    static Request request(Verb verb, FileRef file) {
+        Request request = verb.with(Argument.DATASET, file.dataset());
+        return verb.required().contains(Argument.NAME)
+                ? request.with(Argument.NAME, file.name())
+                : request.with(Argument.FILE_ID, file.fileId());
     }
 
     @Override
@@ -63,7 +66,7 @@ public final class FileCommandButton implements ButtonAction {
 
     @Override
     public Role role() {
-        return Role.needed(verb);
+        return verb.role();
     }
 
     @Override
@@ -74,12 +77,12 @@ public final class FileCommandButton implements ButtonAction {
         }
         FileRef file = state.get().file();
         CommandCall asked = press.asCommand();
-        PendingCommand command = PendingCommand.of("/" + verb + " " + file.dataset() + " " + file.name());
+        PendingCommand command = PendingCommand.of("/" + verb.word() + " " + file.dataset() + " " + file.name());
         messages.put(
                 transaction,
                 asked.messageKey(),
                 press.chatId(),
-                commands.publish(transaction, asked, verb, arguments(verb, file), command));
+                commands.publish(transaction, asked, request(verb, file), command));
         return "";
     }
 }

@@ -11,6 +11,8 @@ import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.Visitors;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.layout.FileRef;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,7 +31,6 @@ import java.util.stream.Collectors;
 /** The list of files, and one file with what became of it. */
 public final class FilePages implements WebFeature {
     private static final int PAGE = 50;
-    private static final Set<String> VERBS = Set.of("reprocess", "withdraw", "fail", "include");
 
     /** States of a version that takes the place of all before it. */
     private static final Set<String> FINAL = Set.of("stored", "partly", "empty", "withdrawn");
@@ -64,7 +65,15 @@ public final class FilePages implements WebFeature {
     public void addTo(JavalinDefaultRoutingApi routes) {
         routes.get("/", this::list);
         routes.get("/files/{key}", this::one);
-        routes.post("/files/{key}/{verb}", this::change);
+        for (Verb verb : Verb.all(Verb.Trait.PAGE)) {
+            if (verb.arguments().contains(Argument.FILE_ID) || verb.required().contains(Argument.NAME)) {
+                routes.post(
+                        "/files/{key}/" + verb.word(),
+                        context -> commands.answerForm(
+                                context,
+                                FileCommandButton.request(verb, state(context).file())));
+            }
+        }
         routes.get("/questions", this::openQuestions);
         routes.post("/files/{key}/answer/{action}", this::answer);
     }
@@ -78,9 +87,7 @@ public final class FilePages implements WebFeature {
     private void answer(Context context) throws IOException, InterruptedException {
         String action = context.pathParam("action");
         commands.answer(
-                context,
-                AnswerButton.verb(action),
-                AnswerButton.arguments(state(context), action).orElseThrow(() -> new NotFoundResponse(action)));
+                context, AnswerButton.request(state(context), action).orElseThrow(() -> new NotFoundResponse(action)));
     }
 
     private void list(Context context) {
@@ -186,16 +193,5 @@ public final class FilePages implements WebFeature {
         String key = context.pathParam("key");
         return database.inTransaction(transaction -> files.find(transaction, key))
                 .orElseThrow(() -> new NotFoundResponse(key));
-    }
-
-    private void change(Context context) throws IOException, InterruptedException {
-        String verb = context.pathParam("verb");
-        if (!VERBS.contains(verb)) {
-            throw new NotFoundResponse(verb);
-        }
-        FileRef file = state(context).file();
-        Map<String, String> arguments = new TreeMap<>(FileCommandButton.arguments(verb, file));
-        Optional.ofNullable(context.formParam("reason")).ifPresent(reason -> arguments.put("reason", reason));
-        commands.answer(context, verb, arguments);
     }
 }

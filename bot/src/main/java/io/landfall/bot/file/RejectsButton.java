@@ -10,11 +10,13 @@ import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.DeliveryReaction;
 import io.landfall.bot.outgoing.OutgoingMessage;
 import io.landfall.bot.outgoing.OutgoingMessages;
-import io.landfall.bot.person.Role;
 import io.landfall.bot.text.HtmlText;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Role;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
-import java.util.Map;
 import java.util.Optional;
 
 /** The button under a file with rejected rows: sends them as a workbook that comes back corrected. */
@@ -39,7 +41,7 @@ public final class RejectsButton implements ButtonAction, DeliveryReaction {
 
     @Override
     public Role role() {
-        return Role.needed(WORD);
+        return Verb.REJECTS.role();
     }
 
     @Override
@@ -73,21 +75,15 @@ public final class RejectsButton implements ButtonAction, DeliveryReaction {
                 file.dataset() + ".rejects.xlsx",
                 Layout.rejectsWorkbook(file.dataset(), file.fileId()),
                 press.texts().get("table.correct"));
-        Map<String, String> arguments = Map.of(
-                "dataset",
-                file.dataset(),
-                "fileId",
-                file.fileId(),
-                "workbook",
-                "true",
-                "language",
-                press.texts().language());
+        Request request = FileCommandButton.request(Verb.REJECTS, file)
+                .with(Argument.WORKBOOK, true)
+                .with(Argument.LANGUAGE, press.texts().language());
         PendingCommand command = PendingCommand.ofTable(press.texts().get("asked.rejects", file.name()), table);
         messages.put(
                 transaction,
                 asked.messageKey(),
                 press.chatId(),
-                commands.publish(transaction, asked, WORD, arguments, command));
+                commands.publish(transaction, asked, request, command));
         return "";
     }
 }

@@ -9,9 +9,9 @@ import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.person.CommandRecords;
 import io.landfall.bot.person.Person;
 import io.landfall.bot.person.Persons;
-import io.landfall.bot.person.Role;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.command.Role;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,6 +3,7 @@ package io.landfall.bot.person;
 import io.landfall.bot.database.MessageColumns;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.event.EventReaction;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.StageEvent;
@@ -12,7 +13,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -21,7 +21,8 @@ public final class CommandRecords implements EventReaction {
     private static final int LONGEST_NAME = 100;
 
     /** They only read for a page, or come from the collector. */
-    private static final Set<String> UNRECORDED = Set.of("rejects", "sample", "try", "land", "check");
+    private static final List<String> UNRECORDED =
+            Verb.all(Verb.Trait.UNRECORDED).stream().map(Verb::word).toList();
 
     private final Clock clock;
 

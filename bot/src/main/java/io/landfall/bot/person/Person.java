@@ -1,5 +1,6 @@
 package io.landfall.bot.person;
 
+import io.landfall.contract.command.Role;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,7 @@
 package io.landfall.bot.person;
 
 import io.landfall.bot.database.Transaction;
+import io.landfall.contract.command.Role;
 import io.landfall.contract.text.UntrustedText;
 import java.sql.ResultSet;
 import java.sql.SQLException;

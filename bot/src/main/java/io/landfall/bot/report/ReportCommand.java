@@ -13,6 +13,8 @@ import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.Dataset;
 import io.landfall.contract.text.UntrustedText;
 import java.time.Clock;
@@ -42,7 +44,7 @@ public final class ReportCommand implements BotCommand, ButtonAction {
 
     @Override
     public String word() {
-        return "report";
+        return Verb.REPORT.word();
     }
 
     @Override
@@ -97,7 +99,11 @@ public final class ReportCommand implements BotCommand, ButtonAction {
                                 "period", of.from().toString(), of.to().toString()))
                         .orElseGet(() -> texts.get("all-days"))
                 + wanted.files().map(names -> ", " + names).orElse("");
-        return commands.publish(transaction, asked, word(), arguments, PendingCommand.ofReport(dataset.title(), days));
+        return commands.publish(
+                transaction,
+                asked,
+                new Request(Verb.REPORT, arguments),
+                PendingCommand.ofReport(dataset.title(), days));
     }
 
     private Content.Text choice(List<Dataset> known, Texts texts) {

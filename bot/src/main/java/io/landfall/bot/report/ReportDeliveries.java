@@ -68,7 +68,7 @@ public final class ReportDeliveries implements DeliveryReaction {
     }
 
     /** The documents with the title of the report; their places if all are too large to be sent. */
-    Content content(EventData.ReportReady report, Texts texts) {
+    public Content content(EventData.ReportReady report, Texts texts) {
         HtmlText caption =
                 new HtmlText(texts).text("📊 ").sentence(report.title()).line();
         caption.dataset(datasets.title(report.dataset())).text(" · ");

@@ -10,6 +10,8 @@ import io.landfall.bot.web.Download;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.Document;
 import io.landfall.contract.event.EventData.ReportReady;
 import java.io.IOException;
@@ -61,7 +63,7 @@ public final class ReportPages implements WebFeature {
                     .filter(value -> !value.isBlank())
                     .ifPresent(value -> arguments.put(name, value));
         }
-        commands.answer(context, "report", arguments);
+        commands.answer(context, new Request(Verb.REPORT, arguments));
     }
 
     private static String encoded(String name) {

@@ -8,6 +8,8 @@ import io.landfall.bot.web.Download;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.json.Json;
@@ -81,7 +83,7 @@ public final class RejectPages implements WebFeature {
         Map<String, String> arguments = new TreeMap<>(file(context));
         arguments.put("workbook", "true");
         arguments.put("language", Pages.texts(context).language());
-        Optional<CommandResult> result = commands.readForDownload(context, "rejects", arguments);
+        Optional<CommandResult> result = commands.readForDownload(context, new Request(Verb.REJECTS, arguments));
         Optional<byte[]> workbook =
                 result.filter(of -> of.outcome() == Outcome.DONE).isPresent()
                         ? hdfs.read(Layout.rejectsWorkbook(context.pathParam("dataset"), context.pathParam("fileId")))
@@ -102,7 +104,7 @@ public final class RejectPages implements WebFeature {
         Map<String, String> arguments = file(context);
         String dataset = context.pathParam("dataset");
         String fileId = context.pathParam("fileId");
-        Optional<CommandResult> result = commands.read(context, "rejects", arguments);
+        Optional<CommandResult> result = commands.read(context, new Request(Verb.REJECTS, arguments));
         Optional<RejectedRows> rows =
                 result.filter(of -> of.outcome() == Outcome.DONE).isPresent()
                         ? hdfs.read(Layout.rejects(dataset, fileId))

@@ -6,6 +6,8 @@ import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
@@ -47,7 +49,9 @@ public final class SamplePages implements WebFeature {
         Optional<TableSample> sample = read(file);
         String message = "";
         if (sample.isEmpty()) {
-            message = commands.read(context, "sample", Map.of("dataset", file.dataset(), "fileId", file.fileId()))
+            message = commands.read(
+                            context,
+                            Verb.SAMPLE.with(Argument.DATASET, file.dataset()).with(Argument.FILE_ID, file.fileId()))
                     .map(CommandResult::coded)
                     .map(Pages.texts(context)::said)
                     .orElse("");

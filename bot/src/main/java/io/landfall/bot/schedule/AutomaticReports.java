@@ -3,6 +3,7 @@ package io.landfall.bot.schedule;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.OutgoingEvents;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.event.EventData.Command;
@@ -21,7 +22,7 @@ import java.util.Optional;
 
 /** Asks for the reports that contracts want at certain times. */
 final class AutomaticReports {
-    private static final String VERB = "report";
+    private static final String VERB = Verb.REPORT.word();
     private static final String DATASET = "dataset";
     private static final Duration REST = Duration.ofSeconds(10);
 

@@ -10,8 +10,9 @@ import io.landfall.bot.event.EventReaction;
 import io.landfall.bot.outgoing.OutgoingEvents;
 import io.landfall.bot.person.CommandRecords;
 import io.landfall.bot.person.Person;
-import io.landfall.bot.person.Role;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Role;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -59,9 +61,8 @@ public final class WebCommands implements EventReaction, WebFeature {
     }
 
     /** The result of a command that only reads; empty if there is none yet. The next request waits for the same command. */
-    public Optional<CommandResult> read(Context context, String verb, Map<String, String> arguments)
-            throws IOException, InterruptedException {
-        return read(context, command(context, verb, arguments), REQUEST_TIMEOUT);
+    public Optional<CommandResult> read(Context context, Request request) throws IOException, InterruptedException {
+        return read(context, command(context, request), REQUEST_TIMEOUT);
     }
 
     private Optional<CommandResult> read(Context context, Command command, Duration timeout)
@@ -79,14 +80,14 @@ public final class WebCommands implements EventReaction, WebFeature {
     }
 
     /** The same for a download, which can't ask again and so waits much longer. */
-    public Optional<CommandResult> readForDownload(Context context, String verb, Map<String, String> arguments)
+    public Optional<CommandResult> readForDownload(Context context, Request request)
             throws IOException, InterruptedException {
-        return read(context, command(context, verb, arguments), DOWNLOAD_TIMEOUT);
+        return read(context, command(context, request), DOWNLOAD_TIMEOUT);
     }
 
-    private Command command(Context context, String verb, Map<String, String> arguments) {
-        Person person = permit(context, Role.needed(verb), verb + " " + arguments);
-        return new Command(verb, arguments, person.id() == 0 ? "web" : "web:" + person.id());
+    private Command command(Context context, Request request) {
+        Person person = permit(context, request.verb().role(), request.verb().word() + " " + request.arguments());
+        return new Command(request.verb().word(), request.arguments(), person.id() == 0 ? "web" : "web:" + person.id());
     }
 
     /** Returns the command's id. */
@@ -129,12 +130,18 @@ public final class WebCommands implements EventReaction, WebFeature {
     }
 
     /** Sends a command, and answers the request with its outcome, which the page shows. */
-    public void answer(Context context, String verb, Map<String, String> arguments)
-            throws IOException, InterruptedException {
+    public void answer(Context context, Request request) throws IOException, InterruptedException {
         Instant deadline = clock.instant().plus(REQUEST_TIMEOUT);
         CompletableFuture<CommandResult> result = new CompletableFuture<>();
-        String id = send(command(context, verb, arguments), result);
+        String id = send(command(context, request), result);
         reply(context, id, await(context, result, deadline));
+    }
+
+    /** The same with further arguments from the form fields of their names. */
+    public void answerForm(Context context, Request request) throws IOException, InterruptedException {
+        Map<String, String> arguments = new TreeMap<>(request.arguments());
+        request.verb().arguments().forEach(argument -> arguments.computeIfAbsent(argument.key(), context::formParam));
+        answer(context, new Request(request.verb(), arguments));
     }
 
     private void lateResult(Context context) {

@@ -3,6 +3,8 @@ package io.landfall.contract.event;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.cloudevents.CloudEvent;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
@@ -15,10 +17,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Reads and validates records of the command topic, which is untrusted input. Every part of Landfall reads commands
- * through this class, so that they are always checked against their {@link CommandSchema} first.
+ * through this class, so that they are always checked against their {@link Verb} first.
  */
 public final class CommandReader {
     private static final int LONGEST_ID = 200;
@@ -55,13 +58,13 @@ public final class CommandReader {
         }
         JsonNode data = data(event);
         String verb = data.path("verb").asText();
-        Optional<CommandSchema> schema = CommandSchema.of(verb);
-        if (!schema.map(CommandSchema::recipient).orElse(OF_UNKNOWN_VERBS).equals(part)) {
+        Optional<Verb> schema = Verb.of(verb);
+        if (!schema.map(CommandReader::recipient).orElse(OF_UNKNOWN_VERBS).equals(part)) {
             return Optional.empty();
         }
         Map<String, String> arguments = new TreeMap<>();
         Optional<Message> problem = readArguments(data.path("arguments"), arguments)
-                .or(() -> schema.map(known -> known.problem(arguments))
+                .or(() -> schema.map(known -> new Request(known, arguments).problem())
                         .orElseGet(() -> Optional.of(unknown(data.path("verb")))));
         String requestedBy = data.path("requestedBy").asText().strip();
         if (problem.isEmpty() && (requestedBy.isEmpty() || requestedBy.length() > LONGEST_ID)) {
@@ -78,6 +81,14 @@ public final class CommandReader {
                                 received,
                                 EventType.COMMAND.sequence(),
                                 new Command(verb, arguments, requestedBy)));
+    }
+
+    private static String recipient(Verb verb) {
+        return switch (verb.recipient()) {
+            case JOB -> StageEvent.FLINK_JOB;
+            case REPORTS -> StageEvent.REPORT_JOB;
+            case DEPLOYER -> StageEvent.DEPLOYER;
+        };
     }
 
     private static JsonNode data(CloudEvent event) {
@@ -116,7 +127,9 @@ public final class CommandReader {
                         verb.isTextual()
                                 ? Message.of("command.unknown").with("verb", shown(verb.asText()))
                                 : Message.of("command.no-verb"))
-                .with("choices", CommandSchema.verbs());
+                .with(
+                        "choices",
+                        Stream.of(Verb.values()).map(Verb::word).sorted().toList());
     }
 
     private StageEvent refusal(String id, String verb, Optional<String> dataset, Message problem, Instant received) {

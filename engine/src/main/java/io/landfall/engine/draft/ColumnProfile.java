@@ -1,11 +1,11 @@
 package io.landfall.engine.draft;
 
 import io.landfall.contract.reading.Spelling.DateOrder;
-import io.landfall.engine.layout.CellKind;
-import io.landfall.engine.layout.HeaderKey;
-import io.landfall.engine.layout.NumberEvidence;
-import io.landfall.engine.layout.TimeEvidence;
-import io.landfall.engine.layout.TypedEvidence;
+import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.layout.spelling.NumberEvidence;
+import io.landfall.engine.layout.spelling.TimeEvidence;
+import io.landfall.engine.layout.spelling.TypedEvidence;
 import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.WrittenNumber;

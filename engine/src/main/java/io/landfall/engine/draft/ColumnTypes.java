@@ -5,7 +5,7 @@ import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.draft.ColumnDraft.DeclaredType;
 import io.landfall.engine.draft.ColumnDraft.Values;
 import io.landfall.engine.draft.ColumnProfile.Sign;
-import io.landfall.engine.layout.CellKind;
+import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.CellType;

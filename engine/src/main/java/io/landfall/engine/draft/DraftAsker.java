@@ -2,7 +2,7 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
-import io.landfall.engine.layout.Decisions;
+import io.landfall.engine.layout.decision.Decisions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

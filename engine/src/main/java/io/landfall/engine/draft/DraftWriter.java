@@ -5,7 +5,7 @@ import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.draft.ColumnDraft.Values;
-import io.landfall.engine.layout.HeaderKey;
+import io.landfall.engine.layout.row.HeaderKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -6,7 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.LeftOut;
-import io.landfall.engine.layout.ColumnPresence;
+import io.landfall.engine.layout.header.ColumnPresence;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.manifest.LandedFile.Entry;
 import io.landfall.format.Formats;

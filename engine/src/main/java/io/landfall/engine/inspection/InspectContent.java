@@ -6,7 +6,7 @@ import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.TableLayout;
-import io.landfall.engine.layout.Decisions;
+import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.Formats;
 import io.landfall.format.container.Container;

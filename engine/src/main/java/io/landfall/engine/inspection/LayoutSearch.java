@@ -5,8 +5,9 @@ import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Table;
 import io.landfall.engine.layout.BookFinder;
-import io.landfall.engine.layout.Decisions;
 import io.landfall.engine.layout.TableFinder;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.validation.WrittenColumn;
 import io.landfall.format.Formats;
@@ -48,8 +49,8 @@ final class LayoutSearch {
         return new TableFinder(terms(contract, decisions));
     }
 
-    private static TableFinder.Terms terms(DatasetContract contract, Decisions decisions) {
-        return new TableFinder.Terms(contract, decisions, column -> WrittenColumn.declared(contract, column));
+    private static Terms terms(DatasetContract contract, Decisions decisions) {
+        return new Terms(contract, decisions, column -> WrittenColumn.declared(contract, column));
     }
 
     /** False if the file was only tried as text because it is of no other format. */

@@ -7,7 +7,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
-import io.landfall.engine.layout.Decisions;
+import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.BatchPool;

@@ -5,7 +5,7 @@ import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
-import io.landfall.engine.layout.SkippedLines;
+import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.engine.manifest.Header;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.manifest.LandedFile.Entry;

@@ -7,6 +7,14 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Table;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.decision.Terms;
+import io.landfall.engine.layout.header.ColumnNames;
+import io.landfall.engine.layout.header.CrossTable;
+import io.landfall.engine.layout.header.DeclaredHead;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.LineAccount;
+import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Book;
 import io.landfall.format.sheet.Sheet;
@@ -23,14 +31,14 @@ import java.util.stream.IntStream;
 /** Finds the tables of a workbook. Below its header a sheet is judged by the rules for text, in {@link TableFinder}. */
 public final class BookFinder {
 
-    private final TableFinder.Terms terms;
+    private final Terms terms;
     private final DatasetContract contract;
     private final Decisions decisions;
     private final ColumnNames names;
     private final Map<String, String> parameters = new HashMap<>();
 
     /** Finds those of one workbook. */
-    public BookFinder(TableFinder.Terms terms) {
+    public BookFinder(Terms terms) {
         this.terms = terms;
         this.contract = terms.contract();
         this.decisions = terms.decisions();
@@ -73,8 +81,8 @@ public final class BookFinder {
         CrossTable.match(contract, whole.frame(), known);
         SheetHead head = SideTables.settle(whole, field -> known[field] >= 0, decisions);
         head.parameters().forEach(parameters::putIfAbsent);
-        Table table = new TableFinder(new TableFinder.Terms(head.local(contract), decisions, terms.declared()))
-                .ofSheet(entry, head);
+        Table table =
+                new TableFinder(new Terms(head.local(contract), decisions, terms.declared())).ofSheet(entry, head);
         SkippedLines skipped = new SkippedLines(table.lines().skipped());
         LeftOut hidden = LineAccount.of(
                 LeftOut.Kind.BLANK,

@@ -1,5 +1,9 @@
 package io.landfall.engine.layout;
 
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.layout.row.RowShape;
 import io.landfall.format.sheet.Book;
 import io.landfall.format.sheet.Sheet;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.landfall.engine.layout;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.reading.Table;
+import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.record.CellType;

@@ -1,6 +1,5 @@
 package io.landfall.engine.layout;
 
-import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Fields;
@@ -8,6 +7,24 @@ import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Lines;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.decision.Terms;
+import io.landfall.engine.layout.header.ColumnMatch;
+import io.landfall.engine.layout.header.ColumnNames;
+import io.landfall.engine.layout.header.CrossTable;
+import io.landfall.engine.layout.header.DeclaredHead;
+import io.landfall.engine.layout.header.TextHead;
+import io.landfall.engine.layout.header.TitleParameters;
+import io.landfall.engine.layout.row.BodyRows;
+import io.landfall.engine.layout.row.FormRows;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.layout.row.LineAccount;
+import io.landfall.engine.layout.row.RowLengths;
+import io.landfall.engine.layout.row.RowShape;
+import io.landfall.engine.layout.row.SkippedLines;
+import io.landfall.engine.layout.row.UnitRows;
+import io.landfall.engine.layout.spelling.Spellings;
 import io.landfall.engine.value.TotalLabel;
 import io.landfall.format.csv.TextSource;
 import io.landfall.format.record.Grid;
@@ -20,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /** Finds the layout of a table below its head: columns, lines that are no rows, and spellings, in this order. */
 public final class TableFinder {
@@ -28,13 +44,6 @@ public final class TableFinder {
     private final DatasetContract contract;
     private final Decisions decisions;
     private final ColumnNames names;
-
-    /**
-     * What a layout depends on, beside the file.
-     *
-     * @param declared whether a text is a value of a column, or a missing one, as the contract declares it
-     */
-    public record Terms(DatasetContract contract, Decisions decisions, Function<Column, Predicate<String>> declared) {}
 
     /** A frame with its rows of units, and the column of each field. */
     @SuppressWarnings("ArrayRecordComponent") // never compared

@@ -4,7 +4,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.layout.ColumnPresence;
+import io.landfall.engine.layout.header.ColumnPresence;
 import io.landfall.format.csv.TextGrid;
 import io.landfall.format.source.UnreadableFileException;
 import java.nio.ByteBuffer;

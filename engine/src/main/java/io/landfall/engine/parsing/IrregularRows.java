@@ -2,7 +2,7 @@ package io.landfall.engine.parsing;
 
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.reading.Fields;
-import io.landfall.engine.layout.SkippedLines;
+import io.landfall.engine.layout.row.SkippedLines;
 import java.util.Optional;
 
 /** Applies a layout to parsed records: removes those that are no rows, and completes those of another length. */

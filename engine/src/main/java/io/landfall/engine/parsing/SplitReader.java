@@ -6,7 +6,7 @@ import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.reading.Table;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.HdfsStream;
-import io.landfall.engine.layout.SkippedLines;
+import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.engine.manifest.Corrections;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.manifest.Manifest.FileRange;

@@ -3,7 +3,7 @@ package io.landfall.engine.validation;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.Total;
-import io.landfall.engine.layout.ColumnSum;
+import io.landfall.engine.layout.row.ColumnSum;
 import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.engine.value.WrittenNumber;

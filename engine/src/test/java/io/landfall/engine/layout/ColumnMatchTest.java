@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.reading.Question;
+import io.landfall.engine.layout.row.HeaderKey;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -1,5 +1,6 @@
 package io.landfall.job.control;
 
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
@@ -10,8 +11,33 @@ import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.storage.PartRows;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
-import io.landfall.job.landing.Claims;
+import io.landfall.job.control.contracts.AcceptContract;
+import io.landfall.job.control.contracts.CheckContract;
+import io.landfall.job.control.contracts.ProposeAgain;
+import io.landfall.job.control.contracts.TryContract;
+import io.landfall.job.control.files.FailFile;
+import io.landfall.job.control.files.LandCollected;
+import io.landfall.job.control.files.ListRejects;
+import io.landfall.job.control.files.PauseDataset;
+import io.landfall.job.control.files.Proof;
+import io.landfall.job.control.files.ReprocessFiles;
+import io.landfall.job.control.files.ResumeDataset;
+import io.landfall.job.control.files.SampleFile;
+import io.landfall.job.control.files.VerifyFiles;
+import io.landfall.job.control.files.WithdrawFile;
+import io.landfall.job.control.janitor.CleanUp;
+import io.landfall.job.control.janitor.Janitor;
+import io.landfall.job.control.order.Answer;
+import io.landfall.job.control.order.ClaimEach;
+import io.landfall.job.control.order.Handler;
+import io.landfall.job.control.order.Order;
+import io.landfall.job.control.order.RefusedException;
+import io.landfall.job.control.questions.AnswerQuestion;
+import io.landfall.job.control.questions.IncludeFiles;
+import io.landfall.job.control.questions.KeepAnswers;
+import io.landfall.job.control.questions.ReopenQuestion;
 import io.landfall.job.landing.CommandLog;
+import io.landfall.job.landing.claim.Claims;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,11 +55,11 @@ import java.util.concurrent.ExecutorService;
  * All verbs, each command carried out once: its answer is kept on HDFS, and given again when the command comes again.
  */
 final class Control {
-    private final Map<String, Verb> verbs;
+    private final Map<String, Handler> verbs;
     private final CommandLog commands;
     private final Clock clock;
 
-    Control(Map<String, Verb> verbs, CommandLog commands, Clock clock) {
+    Control(Map<String, Handler> verbs, CommandLog commands, Clock clock) {
         this.verbs = new TreeMap<>(verbs);
         this.commands = commands;
         this.clock = clock;
@@ -50,26 +76,34 @@ final class Control {
         CommandLog commands = new CommandLog(hdfs);
         ClaimEach each = new ClaimEach(workers);
         KeepAnswers answers = new KeepAnswers(hdfs, clock);
-        Map<String, Verb> verbs = new TreeMap<>();
-        verbs.put("propose", new ProposeAgain(hdfs, settings.inbox(), clock));
-        verbs.put("accept", new AcceptContract(contracts, hdfs, settings.inbox(), clock));
-        verbs.put("land", new LandCollected(contracts, hdfs));
-        verbs.put("sample", new SampleFile(contracts, hdfs));
-        verbs.put("rejects", new ListRejects(contracts, hdfs));
-        verbs.put("reprocess", new ReprocessFiles(contracts, hdfs, commands, each));
-        verbs.put("answer", new AnswerQuestion(contracts, hdfs, answers, each, clock));
-        verbs.put("reopen", new ReopenQuestion(contracts, hdfs, answers, each));
-        verbs.put("include", new IncludeFiles(contracts, commands, answers, Path.of(settings.inbox()), clock));
-        verbs.put("pause", new PauseDataset(contracts, hdfs, clock));
-        verbs.put("resume", new ResumeDataset(hdfs));
-        verbs.put("fail", new FailFile(contracts, hdfs, clock));
-        verbs.put("check", new CheckContract(hdfs));
-        verbs.put("try", new TryContract(contracts, hdfs));
-        verbs.put("verify", new VerifyFiles(contracts, hdfs, new Proof(hdfs, new PartRows(hdfs)), clock));
-        verbs.put(
-                "janitor",
-                new CleanUp(new Janitor(hdfs, contracts, settings.eraseAfter(), clock), settings.janitorAge()));
-        verbs.put("withdraw", new WithdrawFile(contracts, hdfs, clock, settings.eraseAfter()));
+        Map<String, Handler> verbs = new TreeMap<>();
+        for (Verb verb : Verb.values()) {
+            if (verb.recipient() == Verb.Recipient.JOB) {
+                Handler handler = switch (verb) {
+                    case PROPOSE -> new ProposeAgain(hdfs, settings.inbox(), clock);
+                    case ACCEPT -> new AcceptContract(contracts, hdfs, settings.inbox(), clock);
+                    case LAND -> new LandCollected(contracts, hdfs);
+                    case SAMPLE -> new SampleFile(contracts, hdfs);
+                    case REJECTS -> new ListRejects(contracts, hdfs);
+                    case REPROCESS -> new ReprocessFiles(contracts, hdfs, commands, each);
+                    case ANSWER -> new AnswerQuestion(contracts, hdfs, answers, each, clock);
+                    case REOPEN -> new ReopenQuestion(contracts, hdfs, answers, each);
+                    case INCLUDE -> new IncludeFiles(contracts, commands, answers, Path.of(settings.inbox()), clock);
+                    case PAUSE -> new PauseDataset(contracts, hdfs, clock);
+                    case RESUME -> new ResumeDataset(hdfs);
+                    case FAIL -> new FailFile(contracts, hdfs, clock);
+                    case CHECK -> new CheckContract(hdfs);
+                    case TRY -> new TryContract(contracts, hdfs);
+                    case VERIFY -> new VerifyFiles(contracts, hdfs, new Proof(hdfs, new PartRows(hdfs)), clock);
+                    case JANITOR ->
+                        new CleanUp(new Janitor(hdfs, contracts, settings.eraseAfter(), clock), settings.janitorAge());
+                    case WITHDRAW -> new WithdrawFile(contracts, hdfs, clock, settings.eraseAfter());
+                    case REPORT, REDEPLOY, ROLLBACK, RESCALE, SAVEPOINT ->
+                        throw new IllegalStateException(verb + " is for another part");
+                };
+                verbs.put(verb.word(), handler);
+            }
+        }
         return new Control(verbs, commands, clock);
     }
 
@@ -90,7 +124,7 @@ final class Control {
         return verb(command.verb()).isLong(command.arguments());
     }
 
-    private Verb verb(String word) {
+    private Handler verb(String word) {
         return Objects.requireNonNull(verbs.get(word), () -> "the job has no verb " + word);
     }
 

@@ -56,29 +56,29 @@ public record Claim(
     }
 
     /** What people answered for its one file. */
-    Map<String, String> ownAnswers() {
+    public Map<String, String> ownAnswers() {
         return reprocess.map(Reprocess::answers).orElse(Map.of());
     }
 
     /** Whether its file is read by the layout of an earlier generation. */
-    boolean keepsLayout() {
+    public boolean keepsLayout() {
         return reprocess.filter(Reprocess::keepsLayout).isPresent();
     }
 
     /** All answers that one of its files is read with. */
-    Map<String, String> answersFor(ClaimedFile file) {
+    public Map<String, String> answersFor(ClaimedFile file) {
         Map<String, String> all = new HashMap<>(file.lastingAnswers());
         all.putAll(ownAnswers());
         return all;
     }
 
     /** A unit of one file. */
-    static Claim of(ClaimedFile file, String contract) {
+    public static Claim of(ClaimedFile file, String contract) {
         return of(UnitRef.of(file.file()), List.of(file), contract);
     }
 
     /** Files that the inbox brought. */
-    static Claim of(UnitRef unit, List<ClaimedFile> files, String contract) {
+    public static Claim of(UnitRef unit, List<ClaimedFile> files, String contract) {
         LocalDate date = LocalDate.ofInstant(files.get(0).modified(), ZoneOffset.UTC);
         return new Claim(unit, date, contract, files, Optional.empty());
     }
@@ -89,7 +89,7 @@ public record Claim(
     }
 
     /** The file with this id. */
-    Optional<ClaimedFile> find(FileRef file) {
+    public Optional<ClaimedFile> find(FileRef file) {
         return files.stream()
                 .filter(each -> each.file().fileId().equals(file.fileId()))
                 .findFirst();

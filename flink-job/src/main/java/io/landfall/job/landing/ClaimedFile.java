@@ -52,7 +52,7 @@ public record ClaimedFile(
         this(file, bytes, modified, arrivedAt, checksum, companions, Map.of());
     }
 
-    static ClaimedFile of(FileRef file, SettledFile settled, LastingAnswers answers) {
+    public static ClaimedFile of(FileRef file, SettledFile settled, LastingAnswers answers) {
         return new ClaimedFile(
                 file,
                 settled.bytes(),
@@ -64,14 +64,14 @@ public record ClaimedFile(
     }
 
     /** Whether it is the version that lies in the inbox. */
-    boolean isVersion(SettledFile settled) {
+    public boolean isVersion(SettledFile settled) {
         return bytes == settled.bytes()
                 && modified.equals(settled.modified())
                 && companions.equals(settled.companions());
     }
 
     /** Whether the ledger entry is of the version that lies in the inbox. A zip may have brought more companions. */
-    static boolean isVersion(SettledFile settled, LedgerEntry entry) {
+    public static boolean isVersion(SettledFile settled, LedgerEntry entry) {
         List<CompanionFile> companions = entry.companions().stream()
                 .map(kept -> new CompanionFile(kept.name(), kept.fileName(), kept.bytes(), kept.modified()))
                 .toList();
@@ -81,7 +81,7 @@ public record ClaimedFile(
     }
 
     /** Its companions, of which nothing is kept. */
-    List<KeptCompanion> companionsSeen() {
+    public List<KeptCompanion> companionsSeen() {
         return companions.stream()
                 .map(companion -> new KeptCompanion(
                         companion.companion(), companion.name(), "", companion.bytes(), companion.modified(), ""))

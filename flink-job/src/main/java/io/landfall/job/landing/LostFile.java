@@ -57,7 +57,7 @@ public final class LostFile {
      *
      * @throws IOException the exception itself, if it does not concern one file only
      */
-    static Failure ofReprocess(RawCopy copy, IOException e) throws IOException {
+    public static Failure ofReprocess(RawCopy copy, IOException e) throws IOException {
         if (e instanceof BlockMissingException || e instanceof ChecksumException) {
             return new Failure(
                     "landing", "block-missing", Message.of("file.block-missing").with("path", copy.path()));
@@ -71,7 +71,7 @@ public final class LostFile {
     }
 
     /** The same way to read; it gives nothing if the bytes are damaged. */
-    static <T> Function<byte[], Optional<T>> unlessDamaged(Function<byte[], T> reader) {
+    public static <T> Function<byte[], Optional<T>> unlessDamaged(Function<byte[], T> reader) {
         return bytes -> {
             try {
                 return Optional.of(reader.apply(bytes));

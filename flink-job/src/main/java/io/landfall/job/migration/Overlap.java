@@ -3,7 +3,7 @@ package io.landfall.job.migration;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.job.landing.FileHistory;
+import io.landfall.job.landing.history.FileHistory;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;

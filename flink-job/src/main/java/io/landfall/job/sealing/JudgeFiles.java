@@ -17,7 +17,7 @@ import io.landfall.engine.storage.Footers;
 import io.landfall.engine.storage.HeldParts;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.event.OversizedNote;
-import io.landfall.job.landing.FileHistory;
+import io.landfall.job.landing.history.FileHistory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.landfall.publish.postgres;
 
 import io.landfall.contract.dataset.PublishRules.SameKey;
-import io.landfall.contract.dataset.TableWidth;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.store.TableWidth;
 import io.landfall.publish.postgres.BinaryCopy.CopiedColumn;
 import io.landfall.publish.postgres.RowTables.Place;
 import io.landfall.publish.target.LocalParts;

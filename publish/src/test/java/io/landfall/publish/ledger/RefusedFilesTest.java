@@ -3,7 +3,6 @@ package io.landfall.publish.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ContractReader;
-import io.landfall.contract.dataset.TableWidth;
 import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.layout.FileRef;
@@ -11,6 +10,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.store.TableWidth;
 import io.landfall.publish.PublishedRowsFixture;
 import io.landfall.publish.folder.FolderTarget;
 import io.landfall.publish.postgres.PostgresTarget;

@@ -1,7 +1,7 @@
 package io.landfall.report.service;
 
-import io.landfall.report.Contracts;
-import io.landfall.report.ReportJob;
+import io.landfall.report.job.Contracts;
+import io.landfall.report.job.ReportJob;
 import java.time.Clock;
 import java.time.Duration;
 

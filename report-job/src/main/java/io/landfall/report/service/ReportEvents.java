@@ -1,5 +1,6 @@
 package io.landfall.report.service;
 
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
@@ -10,9 +11,9 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
-import io.landfall.report.ReportOutcome;
-import io.landfall.report.ReportOutcome.Ready;
-import io.landfall.report.ReportOutcome.Refused;
+import io.landfall.report.job.ReportOutcome;
+import io.landfall.report.job.ReportOutcome.Ready;
+import io.landfall.report.job.ReportOutcome.Refused;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,7 @@ final class ReportEvents {
                 report.commandId().orElseThrow().replaceFirst("-r\\d+$", "") + "-r" + revision,
                 report.dataset(),
                 now,
-                new Command("report", arguments, "schedule"));
+                new Command(Verb.REPORT.word(), arguments, "schedule"));
     }
 
     /** The result of a command. */

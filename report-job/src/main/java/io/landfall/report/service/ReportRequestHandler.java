@@ -6,11 +6,11 @@ import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
-import io.landfall.report.Contracts;
-import io.landfall.report.ReportJob;
-import io.landfall.report.ReportOutcome;
-import io.landfall.report.ReportScope;
 import io.landfall.report.form.ReportRefusedException;
+import io.landfall.report.job.Contracts;
+import io.landfall.report.job.ReportJob;
+import io.landfall.report.job.ReportOutcome;
+import io.landfall.report.job.ReportScope;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -45,7 +45,7 @@ public final class ReportRequestHandler {
     private final ServiceHealthEvents state;
     private final CountDownLatch closing = new CountDownLatch(1);
 
-    /** Creates reports; see {@link io.landfall.report.ReportJob#run}. */
+    /** Creates reports; see {@link io.landfall.report.job.ReportJob#run}. */
     @FunctionalInterface
     interface Reports {
 
@@ -53,7 +53,7 @@ public final class ReportRequestHandler {
         ReportOutcome run(ReportScope request) throws Exception;
     }
 
-    /** Checks the infrastructure for reports; see {@link io.landfall.report.ReportJob#check}. */
+    /** Checks the infrastructure for reports; see {@link io.landfall.report.job.ReportJob#check}. */
     @FunctionalInterface
     interface Infrastructure {
 
@@ -61,7 +61,7 @@ public final class ReportRequestHandler {
         void check() throws Exception;
     }
 
-    /** Removes reports; see {@link io.landfall.report.ReportJob#remove}. */
+    /** Removes reports; see {@link io.landfall.report.job.ReportJob#remove}. */
     @FunctionalInterface
     interface Removal {
 
@@ -69,7 +69,7 @@ public final class ReportRequestHandler {
         void remove(FileRef file, Instant since) throws IOException;
     }
 
-    /** Finds reports to be made again; see {@link io.landfall.report.ReportJob#outdated}. */
+    /** Finds reports to be made again; see {@link io.landfall.report.job.ReportJob#outdated}. */
     @FunctionalInterface
     interface Outdated {
 

@@ -1,11 +1,12 @@
 package io.landfall.report.service;
 
+import io.landfall.contract.command.Argument;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.FileSealed;
 import io.landfall.contract.event.EventData.FileWithdrawn;
 import io.landfall.contract.event.StageEvent;
-import io.landfall.report.ReportScope;
+import io.landfall.report.job.ReportScope;
 import io.landfall.report.query.Extent;
 import java.time.LocalDate;
 import java.util.Map;
@@ -45,15 +46,15 @@ sealed interface ReportTrigger {
         }
         if (event.data() instanceof Command command) {
             Map<String, String> arguments = command.arguments();
-            String dataset = arguments.getOrDefault("dataset", "");
-            if (Boolean.parseBoolean(arguments.get("revised"))) {
+            String dataset = Argument.DATASET.in(arguments).orElse("");
+            if (Argument.REVISED.in(arguments).orElse(false)) {
                 return new Changed(event, dataset);
             }
             Extent extent = new Extent(
                     day(arguments, "from"),
                     day(arguments, "to"),
-                    Optional.ofNullable(arguments.get("files")),
-                    Integer.parseInt(arguments.getOrDefault("revision", "1")));
+                    Argument.FILES.in(arguments),
+                    Argument.REVISION.in(arguments).orElse(1));
             return new Report(new ReportScope.PeriodReport(dataset, extent, event.id()));
         }
         return event.data() instanceof CommandResult ? new Refused(event) : new Nothing();

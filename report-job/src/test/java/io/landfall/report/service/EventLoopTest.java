@@ -10,7 +10,7 @@ import io.landfall.contract.event.CloudEventCodec;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.report.ContractFolder;
-import io.landfall.report.ReportScope;
+import io.landfall.report.job.ReportScope;
 import io.landfall.servers.KafkaBroker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

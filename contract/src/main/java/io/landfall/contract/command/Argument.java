@@ -1,0 +1,93 @@
+package io.landfall.contract.command;
+
+import io.landfall.contract.message.Message;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * An argument of commands. On Kafka every value is a text.
+ *
+ * @param key its name in a command
+ * @param meaning describes the permitted values
+ * @param form a regular expression that they match
+ */
+public record Argument<T>(String key, Message meaning, String form, Function<String, T> parser) {
+    private static final String ANY = ".+";
+    private static final String ID = "[0-9a-f]{16}";
+    private static final String SWITCH = "true|false";
+
+    public static final Argument<String> DATASET = text("dataset", Message.of("argument.dataset"), ANY);
+    public static final Argument<String> FILE_ID = text("fileId", Message.of("argument.file-id"), ID);
+    public static final Argument<String> NAME = text("name", Message.of("argument.name"), ANY);
+    public static final Argument<LocalDate> FROM = day("from");
+    public static final Argument<LocalDate> TO = day("to");
+    public static final Argument<String> FILES = text("files", Message.of("argument.files"), ANY);
+    public static final Argument<Boolean> REVISED = flag("revised");
+    public static final Argument<Integer> REVISION =
+            new Argument<>("revision", Message.of("argument.revision"), "[1-9][0-9]{0,5}", Integer::valueOf);
+    public static final Argument<String> CONTRACT =
+            text("contractSha256", Message.of("argument.contract"), "[0-9a-f]{64}");
+    public static final Argument<Boolean> OLDER_CONTRACTS = flag("olderContracts");
+    public static final Argument<Boolean> WITHOUT_CORRECTIONS = flag("withoutCorrections");
+    public static final Argument<Boolean> WORKBOOK = flag("workbook");
+    public static final Argument<String> LANGUAGE = text("language", Message.of("argument.language"), "[a-z]{2,3}");
+    public static final Argument<String> ANSWERS =
+            text("answers", Message.of("argument.answers"), "[0-9](,[0-9]){0,99}");
+    public static final Argument<Boolean> ASK = flag("ask");
+    public static final Argument<String> QUESTION = text("question", Message.of("argument.question"), ANY);
+    public static final Argument<String> CHOICE = text("choice", Message.of("argument.choice"), ANY);
+    public static final Argument<Boolean> LASTING = flag("lasting");
+    public static final Argument<Boolean> ALL_FILES = flag("allFiles");
+    public static final Argument<String> RENAME =
+            text("rename", Message.of("argument.rename"), "[a-z][a-z0-9_]{0,63}=[a-z][a-z0-9_]{0,63}");
+    public static final Argument<String> LIST = text("list", Message.of("argument.list"), ID);
+    public static final Argument<String> REASON = text("reason", Message.of("argument.reason"), ANY);
+    public static final Argument<Boolean> DRY_RUN = flag("dryRun");
+    public static final Argument<Duration> OLDER = new Argument<>(
+            "older",
+            Message.of("argument.duration"),
+            "[0-9]{1,6}[smhd]",
+            text -> Duration.parse((text.endsWith("d") ? "P" : "PT") + text));
+    public static final Argument<String> RELEASE = text("release", Message.of("argument.release"), ANY);
+    public static final Argument<String> SAVEPOINT_PATH = text("savepoint", Message.of("argument.savepoint"), ANY);
+    public static final Argument<Integer> PARALLELISM =
+            new Argument<>("parallelism", Message.of("argument.parallelism"), "[1-9][0-9]{0,2}|1000", Integer::valueOf);
+
+    private static Argument<String> text(String key, Message meaning, String form) {
+        return new Argument<>(key, meaning, form, text -> text);
+    }
+
+    private static Argument<Boolean> flag(String key) {
+        return new Argument<>(key, Message.of("argument.boolean"), SWITCH, Boolean::valueOf);
+    }
+
+    private static Argument<LocalDate> day(String key) {
+        return new Argument<>(key, Message.of("argument.day"), "[0-9]{4}-[0-9]{2}-[0-9]{2}", LocalDate::parse);
+    }
+
+    /** Whether it is either on or off. */
+    public boolean isSwitch() {
+        return form.equals(SWITCH);
+    }
+
+    /** Whether a value is permitted. */
+    public boolean accepts(String value) {
+        try {
+            return Optional.of(value)
+                    .filter(text -> text.matches("(?s)" + form))
+                    .map(parser)
+                    .isPresent();
+        } catch (DateTimeParseException e) {
+            return false;
+        }
+    }
+
+    /** Its value among the arguments of a valid command. */
+    public Optional<T> in(Map<String, String> arguments) {
+        return Optional.ofNullable(arguments.get(key)).map(parser);
+    }
+}

@@ -1,0 +1,212 @@
+package io.landfall.contract.command;
+
+import static io.landfall.contract.command.Argument.ALL_FILES;
+import static io.landfall.contract.command.Argument.ANSWERS;
+import static io.landfall.contract.command.Argument.ASK;
+import static io.landfall.contract.command.Argument.CHOICE;
+import static io.landfall.contract.command.Argument.CONTRACT;
+import static io.landfall.contract.command.Argument.DATASET;
+import static io.landfall.contract.command.Argument.DRY_RUN;
+import static io.landfall.contract.command.Argument.FILES;
+import static io.landfall.contract.command.Argument.FILE_ID;
+import static io.landfall.contract.command.Argument.FROM;
+import static io.landfall.contract.command.Argument.LANGUAGE;
+import static io.landfall.contract.command.Argument.LASTING;
+import static io.landfall.contract.command.Argument.LIST;
+import static io.landfall.contract.command.Argument.NAME;
+import static io.landfall.contract.command.Argument.OLDER;
+import static io.landfall.contract.command.Argument.OLDER_CONTRACTS;
+import static io.landfall.contract.command.Argument.PARALLELISM;
+import static io.landfall.contract.command.Argument.QUESTION;
+import static io.landfall.contract.command.Argument.REASON;
+import static io.landfall.contract.command.Argument.RELEASE;
+import static io.landfall.contract.command.Argument.RENAME;
+import static io.landfall.contract.command.Argument.REVISED;
+import static io.landfall.contract.command.Argument.REVISION;
+import static io.landfall.contract.command.Argument.SAVEPOINT_PATH;
+import static io.landfall.contract.command.Argument.TO;
+import static io.landfall.contract.command.Argument.WITHOUT_CORRECTIONS;
+import static io.landfall.contract.command.Argument.WORKBOOK;
+import static io.landfall.contract.command.Role.ADMIN;
+import static io.landfall.contract.command.Role.SENDER;
+import static io.landfall.contract.command.Role.VIEWER;
+import static io.landfall.contract.command.Verb.Recipient.DEPLOYER;
+import static io.landfall.contract.command.Verb.Recipient.JOB;
+import static io.landfall.contract.command.Verb.Recipient.REPORTS;
+import static io.landfall.contract.command.Verb.Trait.CHAT;
+import static io.landfall.contract.command.Verb.Trait.CONFIRMED;
+import static io.landfall.contract.command.Verb.Trait.PAGE;
+import static io.landfall.contract.command.Verb.Trait.TERMINAL;
+import static io.landfall.contract.command.Verb.Trait.UNRECORDED;
+
+import io.landfall.contract.message.Message;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** All commands. Each has the part that executes it, the least role that may give it, its text, and its required and optional arguments. */
+@SuppressWarnings("ImmutableEnumChecker") // messages and these collections are immutable
+public enum Verb {
+    ACCEPT(JOB, SENDER, Message.of("verb.accept"), List.of(DATASET), List.of(ANSWERS, ASK), TERMINAL, CHAT, PAGE),
+    PROPOSE(JOB, SENDER, Message.of("verb.propose"), List.of(DATASET), List.of(ANSWERS, RENAME)),
+    TRY(JOB, SENDER, Message.of("verb.try"), List.of(DATASET), List.of(), PAGE, UNRECORDED),
+    CHECK(JOB, ADMIN, Message.of("verb.check"), List.of(DATASET, LIST), List.of(), UNRECORDED),
+    ANSWER(
+            JOB,
+            SENDER,
+            Message.of("verb.answer"),
+            List.of(DATASET, QUESTION, CHOICE),
+            List.of(FILE_ID, LASTING),
+            TERMINAL),
+    REOPEN(JOB, SENDER, Message.of("verb.reopen"), List.of(DATASET), List.of(FILE_ID, QUESTION, ALL_FILES)),
+    INCLUDE(JOB, SENDER, Message.of("verb.include"), List.of(DATASET, NAME), List.of(), TERMINAL, CHAT, PAGE),
+    REPROCESS(
+            JOB,
+            SENDER,
+            Message.of("verb.reprocess"),
+            List.of(DATASET),
+            List.of(FILE_ID, FROM, TO, CONTRACT, OLDER_CONTRACTS, WITHOUT_CORRECTIONS),
+            TERMINAL,
+            CHAT,
+            PAGE),
+    VERIFY(
+            JOB,
+            SENDER,
+            Message.of("verb.verify"),
+            List.of(DATASET),
+            List.of(FILE_ID, FROM, TO, CONTRACT, OLDER_CONTRACTS),
+            TERMINAL,
+            CHAT),
+    PAUSE(JOB, ADMIN, Message.of("verb.pause"), List.of(DATASET), List.of(), TERMINAL, CHAT, PAGE),
+    RESUME(JOB, ADMIN, Message.of("verb.resume"), List.of(DATASET), List.of(), TERMINAL, CHAT, PAGE),
+    FAIL(JOB, SENDER, Message.of("verb.fail"), List.of(DATASET, FILE_ID, REASON), List.of(), TERMINAL, CHAT, PAGE),
+    WITHDRAW(
+            JOB,
+            SENDER,
+            Message.of("verb.withdraw"),
+            List.of(DATASET, FILE_ID, REASON),
+            List.of(),
+            TERMINAL,
+            CHAT,
+            PAGE,
+            CONFIRMED),
+    REJECTS(
+            JOB,
+            VIEWER,
+            Message.of("verb.rejects"),
+            List.of(DATASET, FILE_ID),
+            List.of(WORKBOOK, LANGUAGE),
+            UNRECORDED),
+    SAMPLE(JOB, VIEWER, Message.of("verb.sample"), List.of(DATASET, FILE_ID), List.of(), UNRECORDED),
+    LAND(JOB, ADMIN, Message.of("verb.land"), List.of(DATASET, LIST), List.of(), UNRECORDED),
+    JANITOR(JOB, ADMIN, Message.of("verb.janitor"), List.of(), List.of(DRY_RUN, OLDER), TERMINAL),
+    REPORT(REPORTS, VIEWER, Message.of("verb.report"), List.of(DATASET), List.of(FROM, TO, FILES, REVISED, REVISION)),
+    REDEPLOY(DEPLOYER, ADMIN, Message.of("verb.redeploy"), List.of(), List.of(RELEASE), TERMINAL, CHAT, CONFIRMED),
+    ROLLBACK(
+            DEPLOYER,
+            ADMIN,
+            Message.of("verb.rollback"),
+            List.of(),
+            List.of(RELEASE, SAVEPOINT_PATH),
+            TERMINAL,
+            CHAT,
+            CONFIRMED),
+    RESCALE(DEPLOYER, ADMIN, Message.of("verb.rescale"), List.of(PARALLELISM), List.of(), TERMINAL, CHAT, CONFIRMED),
+    SAVEPOINT(DEPLOYER, ADMIN, Message.of("verb.savepoint"), List.of(), List.of(), TERMINAL, CHAT);
+
+    private final Recipient recipient;
+    private final Role role;
+    private final Message purpose;
+    private final List<Argument<?>> required;
+    private final List<Argument<?>> optional;
+    private final Set<Trait> traits;
+
+    Verb(
+            Recipient recipient,
+            Role role,
+            Message purpose,
+            List<Argument<?>> required,
+            List<Argument<?>> optional,
+            Trait... traits) {
+        this.recipient = recipient;
+        this.role = role;
+        this.purpose = purpose;
+        this.required = required;
+        this.optional = optional;
+        this.traits = Set.of(traits);
+    }
+
+    /** The parts that execute commands. */
+    public enum Recipient {
+        JOB,
+        REPORTS,
+        DEPLOYER
+    }
+
+    /** How a command is offered. */
+    public enum Trait {
+        /** It is a verb of {@code ./landfall}. */
+        TERMINAL,
+        /** People can type it in the chat. */
+        CHAT,
+        /** The page posts it to the address of a file or a dataset, followed by its word. */
+        PAGE,
+        /** The chat asks before it sends the command. */
+        CONFIRMED,
+        /** It only reads or is given by a program, so the record of commands omits it. */
+        UNRECORDED
+    }
+
+    /** The verb with this word. */
+    public static Optional<Verb> of(String word) {
+        return Stream.of(values()).filter(verb -> verb.word().equals(word)).findFirst();
+    }
+
+    /** The verbs with a trait, in the order of this list. */
+    public static List<Verb> all(Trait trait) {
+        return Stream.of(values()).filter(verb -> verb.is(trait)).toList();
+    }
+
+    /** How people type it, and how it is written on Kafka. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public Recipient recipient() {
+        return recipient;
+    }
+
+    public Role role() {
+        return role;
+    }
+
+    /** What it does, in one line of a menu. */
+    public Message purpose() {
+        return purpose;
+    }
+
+    public List<Argument<?>> required() {
+        return required;
+    }
+
+    public List<Argument<?>> optional() {
+        return optional;
+    }
+
+    /** The required arguments, then the optional ones. */
+    public List<Argument<?>> arguments() {
+        return Stream.concat(required.stream(), optional.stream()).toList();
+    }
+
+    public boolean is(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    /** Begins a request. */
+    public <T> Request with(Argument<T> argument, T value) {
+        return new Request(this, Map.of()).with(argument, value);
+    }
+}

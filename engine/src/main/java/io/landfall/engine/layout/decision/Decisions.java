@@ -1,0 +1,195 @@
+package io.landfall.engine.layout.decision;
+
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.contract.reading.Table;
+import io.landfall.contract.text.UntrustedText;
+import io.landfall.engine.hdfs.Hashes;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Decides what a file leaves open, and collects what people should know about the file. */
+public final class Decisions {
+    private static final int MAX_SHOWN = 60;
+    private static final int MAX_LISTED = 20;
+
+    private final Map<String, String> answers;
+    private final Asker asker;
+    private final Map<String, String> used = new TreeMap<>();
+
+    /** With the sheets that each is about. */
+    private final Map<Message, Set<String>> notes = new LinkedHashMap<>();
+
+    private String sheet = "";
+    private boolean sealedByRelease1;
+
+    /** Handles a question that has no answer yet. */
+    public interface Asker {
+        /** Lets the file wait. */
+        Asker WAIT = question -> {
+            throw new UnreadableFileException(question);
+        };
+
+        /** Takes the likeliest answer. */
+        Asker ASSUME = question -> question.choices().get(0).value();
+
+        /** Returns the value of a choice. */
+        String ask(Question question) throws UnreadableFileException;
+    }
+
+    /** Starts with answers by the ids of their questions. */
+    public Decisions(Map<String, String> answers, Asker asker) {
+        this.answers = Map.copyOf(answers);
+        this.asker = asker;
+    }
+
+    /** Release 1.0 sealed such a file, so it gets warnings in place of questions. */
+    public void neverWait() {
+        sealedByRelease1 = true;
+    }
+
+    /** Whether {@link #neverWait} was called. */
+    public boolean neverWaits() {
+        return sealedByRelease1;
+    }
+
+    /** Like {@link #decide(Question, String)}, with the first choice for a file that never waits. */
+    public String decide(Question question) throws UnreadableFileException {
+        return decide(question, question.choices().get(0).value());
+    }
+
+    /**
+     * The value of one of the choices.
+     *
+     * @param unasked the value for a file that never waits
+     * @throws UnreadableFileException with the question, or if the answer refuses the file
+     */
+    public String decide(Question question, String unasked) throws UnreadableFileException {
+        Optional<Choice> given = choice(question, answers.getOrDefault(question.id(), ""));
+        if (given.isEmpty() && sealedByRelease1) {
+            note(Message.of("reading.assumed")
+                    .with("question", question.text())
+                    .with("answer", choice(question, unasked).orElseThrow().label()));
+            return unasked;
+        }
+        if (given.isEmpty()) {
+            return asker.ask(question);
+        }
+        Message answered = Message.of("reading.answered")
+                .with("question", question.text())
+                .with("answer", given.get().label());
+        if (given.get().value().equals(Question.REFUSE)) {
+            throw new UnreadableFileException("refused", answered);
+        }
+        used.put(question.id(), given.get().value());
+        note(answered);
+        return given.get().value();
+    }
+
+    private static Optional<Choice> choice(Question question, String value) {
+        return question.choices().stream()
+                .filter(choice -> choice.value().equals(value))
+                .findFirst();
+    }
+
+    /** Whether someone has answered a question. */
+    public boolean isAnswered(Question question) {
+        return answers.containsKey(question.id());
+    }
+
+    /** Adds a note, unless it is there. */
+    public void note(Message note) {
+        Set<String> sheets = notes.computeIfAbsent(note, any -> new LinkedHashSet<>());
+        if (!sheet.isEmpty()) {
+            sheets.add(sheet);
+        }
+    }
+
+    /** The notes in their order. */
+    public List<Message> notes() {
+        List<Message> all = new ArrayList<>();
+        Map<String, Integer> perCode = new HashMap<>();
+        notes.forEach((note, sheets) -> {
+            if (sheets.isEmpty()) {
+                all.add(note);
+            } else if (perCode.merge(note.code(), 1, Integer::sum) <= MAX_LISTED) {
+                all.add(about(List.copyOf(sheets), note));
+            }
+        });
+        if (all.size() < notes.size()) {
+            all.add(Message.of("sheet.more-notes").with("count", notes.size() - all.size()));
+        }
+        return all;
+    }
+
+    /** A search on one sheet. */
+    public interface Search {
+        Table run() throws IOException;
+    }
+
+    /** Runs a search, and names the sheet in its notes, its question and its refusal, unless the name is empty. */
+    public Table onSheet(String name, Search search) throws IOException {
+        sheet = name;
+        try {
+            return search.run();
+        } catch (UnreadableFileException e) {
+            Message text = about(List.of(name), e.coded());
+            throw name.isEmpty()
+                    ? e
+                    : e.question()
+                            .map(asked -> new UnreadableFileException(
+                                    new Question(asked.kind(), asked.subject(), asked.scope(), text, asked.choices())))
+                            .orElseGet(() -> new UnreadableFileException(e.reason(), text));
+        } finally {
+            sheet = "";
+        }
+    }
+
+    private static Message about(List<String> sheets, Message text) {
+        return Message.of("sheet.on").with("sheets", listed(sheets)).with("text", text);
+    }
+
+    /** The answers that decided something. */
+    public Map<String, String> used() {
+        return Map.copyOf(used);
+    }
+
+    /** The choice that no row shall count. */
+    public static Choice refusal() {
+        return new Choice(Question.REFUSE, Message.of("question.refuse"));
+    }
+
+    /** A {@link Question#scope()}. */
+    public static String scope(Collection<String> texts) {
+        return Hashes.sha256(String.join("\n", texts).getBytes(StandardCharsets.UTF_8))
+                .substring(0, 12);
+    }
+
+    /** External text for a message. */
+    public static String shown(String text) {
+        return UntrustedText.line(text, MAX_SHOWN);
+    }
+
+    /** External texts for a message. */
+    public static Message listed(List<String> texts) {
+        return Phrases.some(
+                texts.stream()
+                        .limit(MAX_LISTED)
+                        .map(text -> "'" + shown(text) + "'")
+                        .toList(),
+                texts.size());
+    }
+}

@@ -1,0 +1,246 @@
+package io.landfall.engine.layout.header;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.layout.row.Remarks;
+import io.landfall.engine.layout.row.RowShape;
+import io.landfall.engine.layout.row.Totals;
+import io.landfall.format.sheet.Sheet;
+import io.landfall.format.source.UnreadableFileException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Settles what is left after the names are matched: renamed, added and missing columns. */
+public final class ColumnMatch {
+    private static final String ABSENT = "absent";
+
+    /** More renamed columns than this are another table, whatever its width. */
+    private static final int MAX_QUESTIONS = 20;
+
+    private final DatasetContract contract;
+    private final ColumnNames names;
+    private final Frame frame;
+    private final Decisions decisions;
+    private final int[] columnOfField;
+    private final RowShape shape;
+    private final List<Integer> onSheet;
+
+    /** Completes {@code columnOfField} in place. {@code onSheet} has the column of each field of a sheet, and is empty otherwise. */
+    public ColumnMatch(
+            DatasetContract contract,
+            ColumnNames names,
+            Frame frame,
+            int[] columnOfField,
+            Decisions decisions,
+            List<Integer> onSheet) {
+        this.onSheet = onSheet;
+        this.contract = contract;
+        this.names = names;
+        this.frame = frame;
+        this.columnOfField = columnOfField;
+        this.decisions = decisions;
+        this.shape = frame.shape();
+    }
+
+    /**
+     * Asks about new names, and applies the contract's rules for missing and unknown columns.
+     *
+     * @param hasSchema false for JSON, where a column without values has no key
+     */
+    public void settle(boolean hasSchema) throws UnreadableFileException {
+        noteOtherSpellings();
+        List<Integer> missing = missing();
+        int found = names.inFile().size() - missing.size();
+        int open = Math.min(missing.size(), unknown().size());
+        boolean isOtherTable = open > MAX_QUESTIONS || (open > 0 && (found == 0 || open > 2 * found));
+        if (isOtherTable && !decisions.neverWaits()) {
+            throw otherTable(contract, frame.names());
+        }
+        if (!isOtherTable) {
+            missing.sort(Comparator.comparingInt(column -> -unknown().stream()
+                    .limit(MAX_QUESTIONS)
+                    .mapToInt(field -> likeness(column, field))
+                    .max()
+                    .orElse(0)));
+            for (int column : missing.subList(0, Math.min(MAX_QUESTIONS, missing.size()))) {
+                askForNewName(column);
+            }
+        }
+        List<Column> absent = missing().stream().map(contract.columns()::get).toList();
+        List<Message> unknown = unknown().stream().map(this::called).toList();
+        ColumnPresence.check(hasSchema ? absent : List.of(), unknown, frame.names(), contract)
+                .forEach(decisions::note);
+        if (isOtherTable || !decisions.neverWaits()) {
+            noteAbsent(absent.stream()
+                    .filter(column -> column.presence() == Column.Presence.OPTIONAL && (hasSchema || isOtherTable))
+                    .map(Column::source)
+                    .toList());
+        }
+        noteEqualHeaders();
+        checkUnits();
+    }
+
+    private Message called(int field) {
+        String name = frame.names().get(field);
+        return name.isEmpty() && !onSheet.isEmpty()
+                ? Message.of("sheet.unnamed-column").with("letters", Sheet.letters(onSheet.get(field)))
+                : ColumnPresence.called(name, field);
+    }
+
+    /** On a sheet, labels of totals and signatures stand in columns of their own. */
+    private boolean hasValues(int field) {
+        return onSheet.isEmpty()
+                ? shape.kinds().get(field) != CellKind.EMPTY
+                : frame.below().stream()
+                        .anyMatch(row ->
+                                !row.isBlank(field) && !Totals.isCandidate(row, shape) && !Remarks.isLoose(row, shape));
+    }
+
+    private void noteEqualHeaders() {
+        Set<String> read = IntStream.range(0, columnOfField.length)
+                .filter(field -> columnOfField[field] >= 0
+                        && contract.columns().get(columnOfField[field]).position() == 0)
+                .mapToObj(frame.names()::get)
+                .collect(Collectors.toSet());
+        List<String> again = unknown().stream()
+                .map(frame.names()::get)
+                .filter(read::contains)
+                .distinct()
+                .toList();
+        if (!again.isEmpty()) {
+            decisions.note(Message.of("reading.equal-headers").with("headers", Decisions.listed(again)));
+        }
+    }
+
+    public static UnreadableFileException otherTable(DatasetContract contract, List<String> found) {
+        return new UnreadableFileException(
+                "missing-columns",
+                Message.of("reading.other-table")
+                        .with("found", Decisions.listed(found))
+                        .with(
+                                "columns",
+                                Decisions.listed(contract.columns().stream()
+                                        .map(Column::source)
+                                        .toList())));
+    }
+
+    private void noteAbsent(List<String> columns) {
+        if (!columns.isEmpty()) {
+            decisions.note(Message.of("reading.absent").with("columns", Decisions.listed(columns)));
+        }
+    }
+
+    private void noteOtherSpellings() {
+        List<String> others = IntStream.range(0, columnOfField.length)
+                .filter(field ->
+                        columnOfField[field] >= 0 && !frame.names().get(field).isEmpty())
+                .filter(field -> {
+                    Column column = contract.columns().get(columnOfField[field]);
+                    return contract.reading().hasField(column)
+                            && !names.isDeclared(frame.names().get(field), column)
+                            && !(column.position() > 0 && decisions.neverWaits());
+                })
+                .mapToObj(frame.names()::get)
+                .toList();
+        if (!others.isEmpty()) {
+            decisions.note(Message.of("reading.headers").with("headers", Decisions.listed(others)));
+        }
+    }
+
+    private List<Integer> missing() {
+        Set<Integer> missing = new TreeSet<>(names.inFile());
+        IntStream.of(columnOfField).forEach(missing::remove);
+        return new ArrayList<>(missing);
+    }
+
+    /** Fields without a column, except those with neither name nor values. */
+    private List<Integer> unknown() {
+        return IntStream.range(0, columnOfField.length)
+                .filter(field -> columnOfField[field] < 0)
+                .filter(field -> !frame.names().get(field).isEmpty() || hasValues(field))
+                .boxed()
+                .toList();
+    }
+
+    private void askForNewName(int index) throws UnreadableFileException {
+        Column column = contract.columns().get(index);
+        List<Integer> fields = unknown().stream()
+                .sorted(Comparator.comparingInt(field -> -likeness(index, field)))
+                .limit(2)
+                .toList();
+        if (fields.isEmpty()) {
+            return;
+        }
+        List<Choice> choices = new ArrayList<>();
+        for (int field : fields) {
+            String name = frame.names().get(field);
+            boolean isClear = !name.isEmpty() && Collections.frequency(frame.names(), name) == 1;
+            choices.add(new Choice(
+                    isClear ? Question.HEADER_PREFIX + name : "field:" + (field + 1),
+                    Message.of("question.column.same")
+                            .with("field", called(field))
+                            .with("column", Decisions.shown(column.source()))));
+        }
+        choices.add(
+                column.presence() == Column.Presence.MANDATORY && !decisions.neverWaits()
+                        ? Decisions.refusal()
+                        : new Choice(ABSENT, Message.of("question.column.absent")));
+        Message text = Message.of("question.column")
+                .with("column", Decisions.shown(column.source()))
+                .with("fields", fields.stream().map(field -> called(field)).toList());
+        int chosen = choices.stream()
+                .map(Choice::value)
+                .toList()
+                .indexOf(decisions.decide(
+                        new Question(Question.Kind.COLUMN, column.name(), frame.scope(), text, choices), ABSENT));
+        if (chosen < fields.size()) {
+            columnOfField[fields.get(chosen)] = index;
+        }
+    }
+
+    /** By values, name and position, in this order. */
+    private int likeness(int index, int field) {
+        Column column = contract.columns().get(index);
+        String known = HeaderKey.of(column.source());
+        String found = HeaderKey.of(frame.names().get(field));
+        boolean isSimilar = !found.isEmpty()
+                && (known.contains(found) || found.contains(known) || known.regionMatches(0, found, 0, 3));
+        return (shape.kinds().get(field) == CellKind.of(column.type()) ? 4 : 0)
+                + (isSimilar ? 2 : 0)
+                + (field == index ? 1 : 0);
+    }
+
+    private void checkUnits() throws UnreadableFileException {
+        for (int field = 0; field < columnOfField.length; field++) {
+            String unit = frame.unit(field);
+            if (columnOfField[field] < 0 || unit.isEmpty()) {
+                continue;
+            }
+            Column column = contract.columns().get(columnOfField[field]);
+            if (!HeaderKey.of(column.unit().orElse(unit)).equals(HeaderKey.of(unit))) {
+                decisions.decide(new Question(
+                        Question.Kind.UNIT,
+                        column.name(),
+                        Decisions.scope(List.of(unit)),
+                        Message.of("question.unit")
+                                .with("column", Decisions.shown(column.source()))
+                                .with("found", unit)
+                                .with("unit", column.unit().orElse("")),
+                        List.of(new Choice("same", Message.of("question.unit.same")), Decisions.refusal())));
+            }
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package io.landfall.engine.layout.header;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.format.record.Row;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * Matches the names in a file with a contract's columns: as declared, then normalised, then by aliases. Equal names are
+ * matched in their order.
+ */
+public final class ColumnNames {
+    private static final int MAX_HEIGHT = 6;
+
+    /** Rows that are searched below a header with most of the names. */
+    private static final int LOOK_AHEAD = 20;
+
+    private final DatasetContract contract;
+    private final UnaryOperator<String> renaming;
+    private final Map<String, List<Integer>> declared = new HashMap<>();
+    private final Map<String, List<Integer>> normalised = new HashMap<>();
+    private final Map<String, List<Integer>> aliases = new HashMap<>();
+    private final List<Integer> inFile;
+
+    /** Prepares the names of a contract. */
+    public ColumnNames(DatasetContract contract) {
+        this.contract = contract;
+        this.renaming = contract.csv().header().renaming();
+        List<Column> columns = contract.columns();
+        this.inFile = IntStream.range(0, columns.size())
+                .filter(index -> contract.reading().hasField(columns.get(index)))
+                .boxed()
+                .sorted(Comparator.comparingInt(index -> columns.get(index).position()))
+                .toList();
+        for (int index : inFile) {
+            Column column = columns.get(index);
+            add(declared, HeaderKey.tidy(column.source()), index);
+            add(normalised, HeaderKey.of(column.source()), index);
+            contract.reading().aliasesOf(column).forEach(alias -> add(aliases, HeaderKey.of(alias), index));
+            column.unit().ifPresent(unit -> add(aliases, HeaderKey.of(column.source() + unit), index));
+        }
+    }
+
+    private static void add(Map<String, List<Integer>> names, String name, int column) {
+        names.computeIfAbsent(name, any -> new ArrayList<>()).add(column);
+    }
+
+    /** The columns that files have, by their indexes. */
+    public List<Integer> inFile() {
+        return inFile;
+    }
+
+    /** For each name the index of its column, or -1. */
+    public int[] match(List<String> header) {
+        List<String> names = header.stream().map(renaming).toList();
+        List<String> keys = names.stream().map(HeaderKey::of).toList();
+        int[] columnOfField = new int[names.size()];
+        Arrays.fill(columnOfField, -1);
+        BitSet taken = new BitSet();
+        assign(names, declared, columnOfField, taken);
+        assign(keys, normalised, columnOfField, taken);
+        assign(keys, aliases, columnOfField, taken);
+        return columnOfField;
+    }
+
+    private static void assign(
+            List<String> names, Map<String, List<Integer>> known, int[] columnOfField, BitSet taken) {
+        Map<String, Iterator<Integer>> next = new HashMap<>();
+        for (int field = 0; field < columnOfField.length; field++) {
+            Iterator<Integer> columns = next.computeIfAbsent(
+                    names.get(field),
+                    name -> known.getOrDefault(name, List.of()).iterator());
+            while (columnOfField[field] < 0 && columns.hasNext()) {
+                int column = columns.next();
+                if (!taken.get(column)) {
+                    taken.set(column);
+                    columnOfField[field] = column;
+                }
+            }
+        }
+    }
+
+    /**
+     * Like {@link #match}, and columns that are left take the fields at their declared positions.
+     *
+     * @param positionsFirst whether a position beats a name
+     */
+    public int[] matchWithPositions(List<String> header, boolean positionsFirst) {
+        int[] columnOfField = match(header);
+        BitSet taken = new BitSet();
+        for (int field = 0; field < columnOfField.length; field++) {
+            int column = columnOfField[field];
+            if (column >= 0 && positionsFirst && contract.columns().get(column).position() > 0) {
+                columnOfField[field] = -1;
+            } else if (column >= 0) {
+                taken.set(column);
+            }
+        }
+        for (int index : inFile) {
+            int field = contract.columns().get(index).position() - 1;
+            if (!taken.get(index)
+                    && field >= 0
+                    && field < columnOfField.length
+                    && (positionsFirst || columnOfField[field] < 0)) {
+                columnOfField[field] = index;
+            }
+        }
+        return columnOfField;
+    }
+
+    /** How many of the names are those of columns. */
+    public int count(List<String> header) {
+        return (int) IntStream.of(match(header)).filter(column -> column >= 0).count();
+    }
+
+    /** Whether a name is the declared one of a column, or an alias. */
+    boolean isDeclared(String name, Column column) {
+        return renaming.apply(name).equals(HeaderKey.tidy(column.source()))
+                || contract.reading().aliasesOf(column).contains(name);
+    }
+
+    /** The header with the most names of columns; the first and lowest of equals. Empty if no row has any. */
+    public Optional<Frame> findHeader(List<Row> head) {
+        Optional<Frame> best = Optional.empty();
+        int most = 0;
+        int end = head.size();
+        for (int to = 1; to <= end && most < inFile.size(); to++) {
+            for (int from = to - 1;
+                    from >= Math.max(0, to - MAX_HEIGHT) && head.get(from).size() > most;
+                    from--) {
+                Frame frame = Frame.of(head, from, to);
+                int count = count(frame.names());
+                if (count > most) {
+                    best = Optional.of(frame);
+                    most = count;
+                    end = 2 * most > inFile.size() ? Math.min(end, to + LOOK_AHEAD) : end;
+                }
+            }
+        }
+        return contract.reading().unpivot().isPresent() ? best.map(frame -> CrossTable.widened(frame, this)) : best;
+    }
+}

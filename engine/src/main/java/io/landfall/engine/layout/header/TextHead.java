@@ -1,0 +1,121 @@
+package io.landfall.engine.layout.header;
+
+import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.contract.reading.Syntax;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.format.csv.TextGrid;
+import io.landfall.format.csv.TextSource;
+import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
+import io.landfall.format.source.UnreadableFileException;
+import io.landfall.format.text.TextCharset;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The charset, the syntax and the frame of a text.
+ *
+ * @param firstLine the lines before it were skipped as declared
+ * @param asDeclared whether charset and delimiter are the declared ones
+ */
+public record TextHead(TextSource text, Frame frame, long firstLine, boolean asDeclared) {
+    /** Finds them without a contract. */
+    public static TextHead guess(TextSource.Bytes bytes, String charset, Decisions decisions) throws IOException {
+        TextSource plain = new TextSource(
+                bytes,
+                charset.equals(CsvDialect.FIND_CHARSET)
+                        ? charset(bytes, charset, List.of(), decisions)
+                        : marked(bytes, charset),
+                Syntax.of(CsvDialect.DEFAULT),
+                CsvDialect.DEFAULT);
+        TextSource text = plain.with(Delimiters.ranked(plain).get(0));
+        text = StrayQuotes.repair(
+                text, GuessedHeader.find(rows(text.grid(1)), new Decisions(Map.of(), Decisions.Asker.ASSUME)), false);
+        return new TextHead(text, frame(text.grid(1), decisions), 1, false);
+    }
+
+    private static Frame frame(Grid grid, Decisions decisions) throws IOException {
+        return UnnamedField.settle(GuessedHeader.find(rows(grid), decisions), List.of(), decisions);
+    }
+
+    /** The first rows, of which there is at least one. */
+    static List<Row> rows(Grid grid) throws IOException {
+        List<Row> head = Delimiters.head(grid);
+        if (head.stream().allMatch(row -> row.filled() == 0)) {
+            throw head.stream()
+                    .filter(Row::misquoted)
+                    .findFirst()
+                    .map(row -> new UnreadableFileException(
+                            "unclosed-quote", Message.of("text.unclosed-quote").with("line", row.line())))
+                    .orElseGet(() -> new UnreadableFileException("empty", Message.of("text.empty")));
+        }
+        if (Frame.usualSize(head) > TextGrid.MAX_FIELDS) {
+            throw new UnreadableFileException(
+                    "too-many-columns", Message.of("reading.many-columns").with("max", TextGrid.MAX_FIELDS));
+        }
+        return head;
+    }
+
+    private static String marked(TextSource.Bytes bytes, String declared) throws IOException {
+        try (InputStream in = bytes.open()) {
+            return TextCharset.find(declared, in, List.of());
+        }
+    }
+
+    /** The charset of a text, by a question if several fit. */
+    public static String charset(TextSource.Bytes bytes, String declared, List<String> words, Decisions decisions)
+            throws IOException {
+        List<String> candidates;
+        try (InputStream in = bytes.open()) {
+            candidates = TextCharset.candidates(declared, in, words);
+        }
+        if (candidates.size() == 1) {
+            return candidates.get(0);
+        }
+        if (decisions.neverWaits()) {
+            return marked(bytes, declared); // rows with invalid bytes are rejected
+        }
+        byte[] example = example(bytes);
+        return decisions.decide(new Question(
+                Question.Kind.CHARSET,
+                "",
+                "text",
+                Message.of("question.charset"),
+                candidates.stream()
+                        .map(name -> new Choice(
+                                name,
+                                Message.of("question.charset.choice")
+                                        .with("charset", name)
+                                        .with("example", Decisions.shown(new String(example, Charset.forName(name))))))
+                        .toList()));
+    }
+
+    /** The first word that is not ASCII. */
+    private static byte[] example(TextSource.Bytes bytes) throws IOException {
+        ByteArrayOutputStream word = new ByteArrayOutputStream();
+        boolean isFound = false;
+        try (InputStream in = new BufferedInputStream(bytes.open())) {
+            for (int next = in.read(); next >= 0; next = in.read()) {
+                isFound |= next > 0x7F;
+                word.write(next);
+                if (next < 'A' || word.size() > 40) {
+                    if (isFound) {
+                        return Arrays.copyOf(word.toByteArray(), word.size() - 1);
+                    }
+                    word.reset();
+                }
+            }
+        }
+        return word.toByteArray();
+    }
+}

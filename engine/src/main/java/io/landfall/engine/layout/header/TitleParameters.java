@@ -1,0 +1,43 @@
+package io.landfall.engine.layout.header;
+
+import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.layout.row.Remarks;
+import io.landfall.format.record.Row;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps what the lines above the header say as the file's parameters: {@code Station: 27612} is {@code title.Station}, and
+ * any other line is {@code title.<number of the line>}.
+ */
+public final class TitleParameters {
+    private static final int MAX_PARAMETERS = 100;
+    private static final Pattern PAIR = Pattern.compile("(\\p{L}[^:=]{0,62}?) ?(?:(?<!\\d):|: |=) ?(?!//)(.+)");
+
+    private TitleParameters() {}
+
+    public static Map<String, String> of(List<Row> titles) {
+        Map<String, String> parameters = new TreeMap<>();
+        for (Row row : titles) {
+            List<String> texts = row.texts();
+            String line = HeaderKey.tidy(String.join(" ", texts)).replaceFirst("^[#/ ]+", "");
+            if (line.isEmpty()
+                    || Delimiters.isDeclaration(row)
+                    || Remarks.isSeparator(row)
+                    || parameters.size() == MAX_PARAMETERS) {
+                continue;
+            }
+            Matcher pair = PAIR.matcher(line);
+            if (!pair.matches() && texts.size() == 2 && !row.cells().get(1).startsWith(" ")) {
+                pair.reset(HeaderKey.tidy(texts.get(0) + "=" + texts.get(1)));
+            }
+            if (!pair.matches() || parameters.putIfAbsent("title." + pair.group(1), pair.group(2)) != null) {
+                parameters.put("title." + row.line(), line);
+            }
+        }
+        return parameters;
+    }
+}

@@ -1,0 +1,52 @@
+package io.landfall.engine.layout.header;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.format.source.UnreadableFileException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Handles a header with one name fewer than the rows have values, as R writes it. An unquoted comma looks the same. */
+final class UnnamedField {
+    private UnnamedField() {}
+
+    /**
+     * The frame with an empty name for that field, or the frame itself if nearly no row has one.
+     *
+     * @param declared the columns of the contract, which may show the place
+     */
+    static Frame settle(Frame frame, List<Column> declared, Decisions decisions) throws UnreadableFileException {
+        int width = frame.names().size();
+        long longer =
+                frame.below().stream().filter(row -> row.extent() == width + 1).count();
+        if (frame.header().isEmpty()
+                || longer == 0
+                || 10 * longer < 9L * frame.below().size()) {
+            return frame;
+        }
+        List<String> names = new ArrayList<>(frame.names());
+        boolean isDeclared = declared.size() == width + 1
+                && (declared.get(0).position() == 1 || declared.get(width).position() == width + 1);
+        boolean isFirst = isDeclared
+                ? declared.get(0).position() == 1 && !declared.get(0).source().equals(names.get(0))
+                : decisions
+                        .decide(new Question(
+                                Question.Kind.UNNAMED_FIELD,
+                                "",
+                                frame.scope(),
+                                Message.of("question.unnamed")
+                                        .with("names", width)
+                                        .with("fields", width + 1),
+                                List.of(
+                                        new Choice("first", Message.of("question.unnamed.first")),
+                                        new Choice("last", Message.of("question.unnamed.last")),
+                                        Decisions.refusal())))
+                        .equals("first");
+        names.add(isFirst ? 0 : width, "");
+        return frame.withNames(names);
+    }
+}

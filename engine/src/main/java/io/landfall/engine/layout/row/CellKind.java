@@ -1,0 +1,63 @@
+package io.landfall.engine.layout.row;
+
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.engine.value.SpelledValue;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.WrittenNumber;
+import io.landfall.engine.value.WrittenTime;
+import io.landfall.format.record.CellType;
+import io.landfall.format.record.Row;
+
+/** What a cell looks like. */
+public enum CellKind {
+    /** Nothing, or a word for a missing value. */
+    EMPTY,
+    NUMBER,
+    TIME,
+    TEXT;
+
+    /** Judges a text without spaces around it. A bound such as {@code <5} belongs among numbers. */
+    public static CellKind of(String cell) {
+        String text = SpelledValue.unwrapped(cell);
+        if (text.isEmpty()) {
+            return EMPTY;
+        }
+        if (WrittenNumber.of(text).isPresent() || isBound(text)) {
+            return NUMBER;
+        }
+        if (Vocabulary.isMissing(text)) {
+            return EMPTY;
+        }
+        return WrittenTime.of(text).isPresent() ? TIME : TEXT;
+    }
+
+    /** Judges a cell, by its type if it has one. */
+    public static CellKind of(Row row, int field) {
+        CellType type = row.type(field);
+        if (type.isFaulty()) {
+            return EMPTY;
+        }
+        return type.isNumber() ? NUMBER : type.isTime() ? TIME : of(row.text(field));
+    }
+
+    /** What the values of a type look like. */
+    public static CellKind of(ColumnType type) {
+        if (SpelledValue.isNumber(type)) {
+            return NUMBER;
+        }
+        return type instanceof ColumnType.Text || type instanceof ColumnType.Bool ? TEXT : TIME;
+    }
+
+    /** Whether a text is a bound in place of a number, such as {@code <=5}. */
+    public static boolean isBound(String text) {
+        return !text.isEmpty()
+                && "<>≤≥".indexOf(text.charAt(0)) >= 0
+                && WrittenNumber.of(
+                                text.substring(text.startsWith("=", 1) ? 2 : 1).strip())
+                        .isPresent();
+    }
+
+    public boolean isTyped() {
+        return this == NUMBER || this == TIME;
+    }
+}

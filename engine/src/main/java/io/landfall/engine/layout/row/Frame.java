@@ -1,0 +1,127 @@
+package io.landfall.engine.layout.row;
+
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.format.record.Row;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Where the table begins among the first rows of a grid, and what its fields are called.
+ *
+ * @param titles the rows above the header
+ * @param header its rows; none if there is no header
+ * @param units the rows between header and data
+ * @param names for each field; empty where it has none
+ * @param below the first rows of the body
+ */
+public record Frame(List<Row> titles, List<Row> header, List<Row> units, List<String> names, List<Row> below) {
+    private static final Pattern LINE_BREAK = Pattern.compile("\r\n?|\n");
+
+    /** The frame whose header is the rows from one index to before another. */
+    public static Frame of(List<Row> head, int from, int to) {
+        List<Row> header = head.subList(from, to);
+        List<Row> below = head.subList(to, head.size());
+        return new Frame(
+                head.subList(0, from),
+                header,
+                List.of(),
+                header.isEmpty() ? Collections.nCopies(usualSize(below), "") : joined(header),
+                below);
+    }
+
+    /** Joins a stacked header from top to bottom. The name of a group holds up to the next one. */
+    private static List<String> joined(List<Row> header) {
+        int width = header.stream().mapToInt(Row::size).max().orElse(0);
+        String[] current = new String[header.size()];
+        Arrays.fill(current, "");
+        List<String> names = new ArrayList<>();
+        for (int field = 0; field < width; field++) {
+            boolean begun = false;
+            for (int level = 0; level < current.length; level++) {
+                String text = header.get(level).text(field);
+                begun |= !text.isEmpty();
+                current[level] = begun ? text : current[level];
+            }
+            names.add(begun ? HeaderKey.tidy(String.join(" ", current)) : "");
+        }
+        return names;
+    }
+
+    /** The number of cells that the rows with most of the values have. */
+    public static int usualSize(List<Row> rows) {
+        Map<Integer, Long> values = new HashMap<>();
+        rows.forEach(row -> values.merge(row.size(), (long) Math.min(row.filled(), 4), Long::sum));
+        return values.entrySet().stream()
+                .max(Map.Entry.<Integer, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+                .map(Map.Entry::getKey)
+                .orElse(0);
+    }
+
+    /** The line after a row. */
+    public static long lineAfter(Row row) {
+        if (row.isOfSheet()) {
+            return row.line() + 1;
+        }
+        return row.line()
+                + 1
+                + row.cells().stream()
+                        .filter(cell -> cell.indexOf('\n') >= 0 || cell.indexOf('\r') >= 0)
+                        .mapToLong(cell -> LINE_BREAK.matcher(cell).results().count())
+                        .sum();
+    }
+
+    /** All of its rows. */
+    public List<Row> rows() {
+        return Stream.of(titles, header, units, below).flatMap(List::stream).toList();
+    }
+
+    public Frame withNames(List<String> others) {
+        return new Frame(titles, header, units, others, below);
+    }
+
+    /** The same, with the first rows of the body as units. */
+    public Frame withUnits(int rows) {
+        return new Frame(titles, header, below.subList(0, rows), names, below.subList(rows, below.size()));
+    }
+
+    /** The first line of the header, or else of the body. */
+    public long firstLine() {
+        return header.isEmpty() ? bodyLine() : header.get(0).line();
+    }
+
+    /** The first line of the body. */
+    public long bodyLine() {
+        List<Row> above = units.isEmpty() ? header : units;
+        if (above.isEmpty()) {
+            return below.isEmpty() ? 1 : below.get(0).line();
+        }
+        long after = lineAfter(above.get(above.size() - 1));
+        return below.isEmpty() ? after : Math.min(after, below.get(0).line());
+    }
+
+    /** What the row of units says of a field; empty if nothing. */
+    public String unit(int field) {
+        String unit = units.isEmpty() || UnitRows.isNumbering(units.get(0))
+                ? ""
+                : HeaderKey.tidy(units.get(0).text(field))
+                        .replaceAll("^[\\[(](.*)[])]$", "$1")
+                        .strip();
+        return Vocabulary.isMissing(unit) ? "" : unit;
+    }
+
+    /** The scope of questions whose answer fits all files with this header. */
+    public String scope() {
+        return Decisions.scope(names.stream().map(HeaderKey::of).toList());
+    }
+
+    public RowShape shape() {
+        return RowShape.of(below, names.size());
+    }
+}

@@ -1,0 +1,68 @@
+package io.landfall.engine.layout.row;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Fields;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.format.record.Row;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Decides whether records with fewer or more fields than the header are the writer's habit, or damaged. */
+public final class RowLengths {
+    private final RowShape shape;
+    private final int named;
+    private final int required;
+    private final Map<Integer, Long> shorter = new HashMap<>();
+    private long rows;
+    private long trailing;
+    private long emptyEnds;
+    private Row last = new Row(0, List.of());
+
+    public RowLengths(Frame frame, RowShape shape, int[] columnOfField, List<Column> columns) {
+        this.shape = shape;
+        int lastNamed = 0;
+        int lastRequired = 1;
+        for (int field = 0; field < columnOfField.length; field++) {
+            int column = columnOfField[field];
+            lastNamed = column >= 0
+                            || !frame.names().get(field).isEmpty()
+                            || shape.kinds().get(field) != CellKind.EMPTY
+                    ? field + 1
+                    : lastNamed;
+            lastRequired = column >= 0 && columns.get(column).required() ? field + 1 : lastRequired;
+        }
+        this.named = lastNamed;
+        this.required = lastRequired;
+    }
+
+    public void add(Row row) {
+        rows++;
+        last = row;
+        if (row.size() >= required && row.size() < named && shape.fit(row).bad() == 0) {
+            shorter.merge(row.size(), 1L, Long::sum);
+        }
+        trailing += row.size() > shape.width() && row.extent() <= shape.width() ? 1 : 0;
+        emptyEnds += row.size() >= named && row.extent() < named ? 1 : 0;
+    }
+
+    public Fields fields(int[] columnOfField, Decisions decisions) {
+        boolean isCut = last.size() < named && (!last.ended() || shorter.getOrDefault(last.size(), 0L) < 2);
+        long count = shorter.values().stream().mapToLong(Long::longValue).sum()
+                - (isCut && shorter.containsKey(last.size()) ? 1 : 0);
+        // Release 1.0 rightly rejected a few short lines among lines that spell out their empty fields.
+        boolean isHabit = count >= 2 && (!decisions.neverWaits() || (emptyEnds == 0 && 20 * count >= rows));
+        if (isHabit) {
+            decisions.note(Message.of("reading.short-lines").with("count", count));
+        }
+        return new Fields(
+                shape.width(),
+                Fields.of(columnOfField).columns(),
+                Map.of(),
+                shape.width() - (isHabit ? Collections.min(shorter.keySet()) : named),
+                isHabit && isCut ? last.line() : 0,
+                2 * trailing > rows);
+    }
+}

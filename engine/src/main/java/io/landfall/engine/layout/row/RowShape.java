@@ -1,0 +1,155 @@
+package io.landfall.engine.layout.row;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.engine.value.WrittenNumber;
+import io.landfall.format.record.Row;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * What the rows of a table usually look like.
+ *
+ * @param kinds for each field
+ * @param identifying the fields that say what a row is about: no numbers, and mostly filled
+ * @param used the number of fields with values
+ */
+public record RowShape(List<CellKind> kinds, List<Integer> identifying, int used) {
+    private static final int MAX_EXAMPLES = 60;
+
+    RowShape(List<CellKind> kinds, List<Integer> identifying) {
+        this(kinds, identifying, kinds.size() - Collections.frequency(kinds, CellKind.EMPTY));
+    }
+
+    /**
+     * How a row fills the fields of numbers and times.
+     *
+     * @param good cells of the field's kind
+     * @param bad cells of another kind
+     */
+    public record Fit(int good, int bad) {
+        public boolean isData() {
+            return good > 0 && good >= bad;
+        }
+
+        public boolean isWords() {
+            return bad > good;
+        }
+    }
+
+    /** Learns from evenly spread examples among some rows. */
+    public static RowShape of(List<Row> rows, int width) {
+        List<CellKind> kinds = new ArrayList<>();
+        List<Integer> identifying = new ArrayList<>();
+        List<Row> examples = spread(
+                rows.stream().filter(row -> row.filled() >= Math.min(2, width)).toList());
+        List<Row> unlabelled =
+                examples.stream().filter(row -> Totals.labelField(row) < 0).toList();
+        examples = 2 * unlabelled.size() < examples.size() ? examples : unlabelled;
+        for (int field = 0; field < width; field++) {
+            int numbers = 0;
+            int times = 0;
+            int filled = 0;
+            for (Row row : examples) {
+                CellKind kind = CellKind.of(row, field);
+                numbers += kind == CellKind.NUMBER ? 1 : 0;
+                times += kind == CellKind.TIME ? 1 : 0;
+                filled += kind == CellKind.EMPTY ? 0 : 1;
+            }
+            CellKind typed = times > numbers ? CellKind.TIME : CellKind.NUMBER;
+            kinds.add(filled == 0 ? CellKind.EMPTY : 2 * Math.max(numbers, times) >= filled ? typed : CellKind.TEXT);
+            if (kinds.get(field) != CellKind.NUMBER && 2 * filled > examples.size()) {
+                identifying.add(field);
+            }
+        }
+        return new RowShape(kinds, identifying);
+    }
+
+    public static List<Row> spread(List<Row> rows) {
+        int count = Math.min(rows.size(), MAX_EXAMPLES);
+        return IntStream.range(0, count)
+                .mapToObj(i -> rows.get(i * rows.size() / count))
+                .toList();
+    }
+
+    /** The same with the kinds that a contract declares. */
+    public RowShape declared(int[] columnOfField, List<Column> columns) {
+        List<CellKind> declared = new ArrayList<>(kinds);
+        Set<Integer> naming = new TreeSet<>(identifying);
+        for (int field = 0; field < kinds.size(); field++) {
+            if (columnOfField[field] >= 0) {
+                declared.set(
+                        field, CellKind.of(columns.get(columnOfField[field]).type()));
+                if (declared.get(field) == CellKind.NUMBER) {
+                    naming.remove(field);
+                } else if (kinds.get(field) == CellKind.NUMBER) {
+                    naming.add(field);
+                }
+            }
+        }
+        return new RowShape(declared, List.copyOf(naming));
+    }
+
+    public int width() {
+        return kinds.size();
+    }
+
+    public boolean hasTypes() {
+        return kinds.contains(CellKind.NUMBER) || kinds.contains(CellKind.TIME);
+    }
+
+    /** A time may be a number, or have a format that only its contract knows. */
+    public Fit fit(Row row) {
+        int good = 0;
+        int bad = 0;
+        for (int field = 0; field < Math.min(width(), row.size()); field++) {
+            CellKind wanted = kinds.get(field);
+            CellKind kind = wanted.isTyped() ? CellKind.of(row, field) : CellKind.EMPTY;
+            if (kind != CellKind.EMPTY) {
+                boolean fits = kind == wanted
+                        || (wanted == CellKind.TIME
+                                && Character.isDigit(row.text(field).charAt(0)));
+                good += fits ? 1 : 0;
+                bad += fits ? 0 : 1;
+            }
+        }
+        return new Fit(good, bad);
+    }
+
+    /** Whether a row has something like a value in a field of numbers or times. It may be a wrong one. */
+    boolean hasValue(Row row) {
+        for (int field = 0; field < Math.min(width(), row.size()); field++) {
+            if (!kinds.get(field).isTyped()) {
+                continue;
+            }
+            if (!row.type(field).isWritten()) {
+                return true;
+            }
+            String text = row.text(field);
+            if (!text.isEmpty()
+                    && Character.isDigit(text.charAt(0))
+                    && Character.isDigit(text.charAt(text.length() - 1))
+                    && text.indexOf(' ') < 0) {
+                return true;
+            }
+        }
+        return fit(row).good() > 0;
+    }
+
+    /** The numbers of a row as written, by their fields. */
+    SortedMap<Integer, String> numbers(Row row) {
+        SortedMap<Integer, String> numbers = new TreeMap<>();
+        for (int field = 0; field < width(); field++) {
+            if (kinds.get(field) == CellKind.NUMBER
+                    && WrittenNumber.of(row.text(field)).isPresent()) {
+                numbers.put(field, row.text(field));
+            }
+        }
+        return numbers;
+    }
+}

@@ -1,0 +1,119 @@
+package io.landfall.engine.layout.spelling;
+
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.contract.reading.Spelling.DateOrder;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.value.WrittenDate;
+import io.landfall.format.source.UnreadableFileException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Decides the order of day, month and year for each column of one file: by its own values, an answer, its header, the other
+ * columns, the declaration, or a question. Dots mean the day first.
+ */
+public final class DayOrder {
+    private static final Pattern IN_HEADER =
+            Pattern.compile("(?iu)(dd|tt|дд)[-./](?:mm|мм)[-./][yjг]|(mm)[-./]dd[-./]y|yy[-./]mm[-./]dd");
+
+    private final Set<DateOrder> ofFile = new TreeSet<>();
+    private final String scope;
+    private final Decisions decisions;
+
+    /** Starts with the evidence of all columns. */
+    public DayOrder(List<TimeEvidence> columns, String scope, Decisions decisions) {
+        columns.stream()
+                .filter(column -> !column.hasDots())
+                .map(column -> column.orders(Optional.empty()))
+                .filter(orders -> orders.size() == 1)
+                .forEach(ofFile::addAll);
+        this.scope = scope;
+        this.decisions = decisions;
+    }
+
+    /** The order in a declared format. */
+    static Optional<DateOrder> ofFormat(String format) {
+        String letters = format.replaceAll("'[^']*'|[^dMyu]", "")
+                .replace('u', 'y')
+                .replaceAll("(.)\\1+", "$1")
+                .toUpperCase(Locale.ROOT);
+        return Stream.of(DateOrder.values())
+                .filter(order -> letters.startsWith(order.name()))
+                .findFirst();
+    }
+
+    /**
+     * The order; empty if no value needs one.
+     *
+     * @param declared empty if the declaration does not hold for these values
+     */
+    public Optional<DateOrder> of(TimeEvidence column, String header, Optional<DateOrder> declared)
+            throws UnreadableFileException {
+        if (!column.needsOrder()) {
+            return Optional.empty();
+        }
+        List<DateOrder> orders = new ArrayList<>(column.orders(declared));
+        Optional<DateOrder> expected = declared.or(
+                () -> Optional.of(DateOrder.DMY).filter(any -> column.hasDots() && !orders.contains(DateOrder.YMD)));
+        // One date against the declaration may be a typing error.
+        expected.filter(order -> column.misfits(order) == 1 && !orders.contains(order))
+                .ifPresent(orders::add);
+        Optional<Map.Entry<WrittenDate, String>> example = column.ambiguous(orders);
+        if (example.isEmpty()) {
+            return Optional.of(orders.get(0));
+        }
+        Question question = question(header, example.get(), orders);
+        if (!decisions.isAnswered(question) && orders.stream().allMatch(order -> column.misfits(order) == 0)) {
+            Optional<DateOrder> neighbours = ofFile.stream()
+                    .findFirst()
+                    .filter(any -> ofFile.size() == 1
+                            && !column.hasDots()
+                            && !(decisions.neverWaits() && declared.isPresent()));
+            Optional<DateOrder> known =
+                    inHeader(header).or(() -> neighbours).or(() -> expected).filter(orders::contains);
+            if (known.isPresent()) {
+                return known;
+            }
+        }
+        return Optional.of(DateOrder.valueOf(decisions.decide(
+                question,
+                expected.filter(orders::contains).orElse(orders.get(0)).name())));
+    }
+
+    private static Optional<DateOrder> inHeader(String header) {
+        return IN_HEADER
+                .matcher(header)
+                .results()
+                .findFirst()
+                .map(hint ->
+                        hint.group(1) != null ? DateOrder.DMY : hint.group(2) != null ? DateOrder.MDY : DateOrder.YMD);
+    }
+
+    private Question question(String header, Map.Entry<WrittenDate, String> example, List<DateOrder> orders) {
+        return new Question(
+                Question.Kind.DATE_ORDER,
+                "",
+                scope + (example.getKey().template().contains(".") ? "-dots" : ""),
+                Message.of("question.date-order")
+                        .with("column", Decisions.shown(header))
+                        .with("example", example.getValue()),
+                orders.stream()
+                        .map(order -> new Choice(
+                                order.name(),
+                                switch (order) {
+                                    case DMY -> Message.of("draft.date-order.day");
+                                    case MDY -> Message.of("draft.date-order.month");
+                                    case YMD -> Message.of("question.date-order.year");
+                                }))
+                        .toList());
+    }
+}

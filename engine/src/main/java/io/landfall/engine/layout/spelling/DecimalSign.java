@@ -1,0 +1,102 @@
+package io.landfall.engine.layout.spelling;
+
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.value.WrittenNumber;
+import io.landfall.format.source.UnreadableFileException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Decides the decimal separator of each column of one file: by its own values, an answer, the other columns, the
+ * declaration, or a question.
+ */
+public final class DecimalSign {
+    private final Set<String> ofFile = new TreeSet<>();
+    private final boolean prefersPoint;
+    private final String scope;
+    private final Decisions decisions;
+
+    /**
+     * Starts with the evidence of all columns.
+     *
+     * @param prefersPoint whether {@code 1.200} is a fraction unless something says otherwise, as it is between commas
+     */
+    public DecimalSign(List<NumberEvidence> columns, boolean prefersPoint, String scope, Decisions decisions) {
+        columns.stream()
+                .map(NumberEvidence::decimal)
+                .filter(sign -> !sign.isEmpty())
+                .forEach(ofFile::add);
+        this.prefersPoint = prefersPoint;
+        this.scope = scope;
+        this.decisions = decisions;
+    }
+
+    /**
+     * The separator; empty if no value needs one.
+     *
+     * @param declared empty if the declaration does not hold for these values
+     */
+    public String of(NumberEvidence column, String header, String declared) throws UnreadableFileException {
+        String example = column.ambiguous();
+        if (example.isEmpty() || !column.decimal().isEmpty()) {
+            return column.decimal();
+        }
+        Question question = question(header, example);
+        if (!decisions.isAnswered(question) && !column.isMixed()) {
+            if (ofFile.size() == 1) {
+                return ofFile.iterator().next();
+            }
+            if (!declared.isEmpty()) {
+                return declared;
+            }
+            if (prefersPoint && ofFile.isEmpty() && !example.contains(",")) {
+                return ".";
+            }
+        }
+        return decisions.decide(
+                question, declared.isEmpty() ? question.choices().get(0).value() : declared);
+    }
+
+    /** The separator of a column of integers, in which one that makes fractions must be confirmed. */
+    public String ofIntegers(NumberEvidence column, String header, String declared) throws UnreadableFileException {
+        String sign = of(column, header, declared);
+        boolean makesFractions = column.decimal().isEmpty()
+                && WrittenNumber.of(column.ambiguous())
+                        .flatMap(number -> number.value(sign))
+                        .filter(value -> value.stripTrailingZeros().scale() > 0)
+                        .isPresent();
+        return makesFractions ? decisions.decide(question(header, column.ambiguous()), sign) : sign;
+    }
+
+    private Question question(String header, String example) {
+        WrittenNumber number = WrittenNumber.of(example).orElseThrow();
+        List<Choice> choices = (prefersPoint || !(example.contains(",") || decisions.neverWaits())
+                        ? Stream.of(".", ",")
+                        : Stream.of(",", "."))
+                .map(sign -> {
+                    BigDecimal value = number.value(sign).orElseThrow();
+                    return new Choice(
+                            sign,
+                            value.scale() > 0
+                                    ? Message.of("question.decimal.fraction")
+                                            .with("about", value.setScale(0, RoundingMode.HALF_UP))
+                                    : Message.of("question.decimal.thousands").with("value", value.toPlainString()));
+                })
+                .toList();
+        return new Question(
+                Question.Kind.DECIMAL,
+                "",
+                scope,
+                Message.of("question.decimal")
+                        .with("column", Decisions.shown(header))
+                        .with("example", example),
+                choices);
+    }
+}

@@ -1,0 +1,58 @@
+package io.landfall.engine.layout.spelling;
+
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.WrittenNumber;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What the numbers of a column show of their spelling. */
+public final class NumberEvidence {
+    private final Map<String, Long> currencies = new TreeMap<>();
+    private long points;
+    private long commas;
+    private String ambiguous = "";
+    private String percent = "";
+
+    /** Adds a number with its text. */
+    public void add(WrittenNumber number, String text) {
+        points += number.withComma().isEmpty() ? 1 : 0;
+        commas += number.withPoint().isEmpty() ? 1 : 0;
+        if (ambiguous.isEmpty() && number.isAmbiguous()) {
+            ambiguous = text;
+        }
+        if (number.isPercent()) {
+            percent = percent.isEmpty() ? text : percent;
+        } else if (!number.symbol().isEmpty()) {
+            currencies.merge(Vocabulary.currency(number.symbol()), 1L, Long::sum);
+        }
+    }
+
+    /** The decimal separator that nearly all clear values have; empty if there is none. */
+    public String decimal() {
+        return points > 10 * commas ? "." : commas > 10 * points ? "," : "";
+    }
+
+    /** Whether both separators are common. */
+    boolean isMixed() {
+        return points + commas > 0 && decimal().isEmpty();
+    }
+
+    /** The first value that each separator reads in another way; empty if there is none. */
+    public String ambiguous() {
+        return ambiguous;
+    }
+
+    /** The first value with a percent sign; empty if there is none. */
+    public String percent() {
+        return percent;
+    }
+
+    /** The ISO codes of the currencies, the most frequent first. */
+    public List<String> currencies() {
+        return currencies.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

@@ -1,0 +1,294 @@
+package io.landfall.engine.layout.spelling;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.dataset.ReadingRules.Percent;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.LeftOut;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.contract.reading.Spelling;
+import io.landfall.contract.reading.Spelling.DateOrder;
+import io.landfall.contract.reading.Spelling.Trait;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.decision.Terms;
+import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.value.SpelledValue;
+import io.landfall.engine.value.TimeTypes;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.WrittenTime;
+import io.landfall.format.record.CellType;
+import io.landfall.format.record.Row;
+import io.landfall.format.source.UnreadableFileException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Decides how each column of one file spells its values, by all of them together. */
+public final class Spellings {
+    private final DatasetContract contract;
+    private final Decisions decisions;
+    private final String scope;
+    private final boolean asDeclared;
+    private final int[] read;
+    private final ColumnEvidence[] ofRead;
+
+    /** By the index of the column, in the order of the fields. */
+    private final Map<Integer, ColumnEvidence> fields = new LinkedHashMap<>();
+
+    /**
+     * Starts without rows.
+     *
+     * @param asDeclared whether the file is otherwise written as declared, so that the declaration breaks ties
+     */
+    public Spellings(Terms terms, int[] columnOfField, String scope, boolean asDeclared) {
+        this.contract = terms.contract();
+        this.decisions = terms.decisions();
+        this.scope = scope;
+        this.asDeclared = asDeclared;
+        this.read = IntStream.range(0, columnOfField.length)
+                .filter(field -> columnOfField[field] >= 0)
+                .toArray();
+        this.ofRead = new ColumnEvidence[read.length];
+        for (int i = 0; i < read.length; i++) {
+            Column column = contract.columns().get(columnOfField[read[i]]);
+            ofRead[i] = fields.computeIfAbsent(
+                    columnOfField[read[i]],
+                    any -> new ColumnEvidence(column, terms.declared().apply(column), !decisions.neverWaits()));
+        }
+    }
+
+    public void add(Row row) {
+        for (int i = 0; i < read.length; i++) {
+            ofRead[i].add(row, read[i]);
+        }
+    }
+
+    /** The spellings of the columns that need one, by their names. */
+    public Map<String, Spelling> decide(boolean prefersPoint) throws UnreadableFileException {
+        DecimalSign signs = new DecimalSign(
+                fields.values().stream().map(each -> each.numbers).toList(), prefersPoint, scope, decisions);
+        DayOrder orders =
+                new DayOrder(fields.values().stream().map(each -> each.times).toList(), scope, decisions);
+        Map<String, Spelling> spellings = new HashMap<>();
+        List<Message> examples = new ArrayList<>();
+        Set<String> missing = new TreeSet<>();
+        for (ColumnEvidence evidence : fields.values()) {
+            Column column = evidence.column;
+            if (evidence.cells.isAll(CellType.FORMULA)) {
+                throw new UnreadableFileException(
+                        "formulas",
+                        Message.of("sheet.formula-column").with("column", Decisions.shown(column.source())));
+            }
+            Optional<Spelling> spelling = switch (CellKind.of(column.type())) {
+                case NUMBER -> ofNumbers(evidence, signs);
+                case TIME -> withCells(evidence, ofTimes(evidence, orders));
+                case TEXT, EMPTY -> ofWords(evidence);
+            };
+            if (spelling.isPresent()) {
+                spellings.put(column.name(), spelling.get());
+                missing.addAll(evidence.missing);
+                if (isReadOtherwise(evidence, spelling.get())) {
+                    examples.add(Message.of("reading.value")
+                            .with("column", Decisions.shown(column.source()))
+                            .with("value", Decisions.shown(evidence.other())));
+                }
+            }
+        }
+        if (!examples.isEmpty()) {
+            decisions.note(Message.of("reading.spelling").with("examples", Phrases.first(examples, LeftOut.MAX_NAMED)));
+        }
+        if (!missing.isEmpty()) {
+            decisions.note(Message.of("reading.missing-words").with("words", Decisions.listed(List.copyOf(missing))));
+        }
+        return spellings;
+    }
+
+    /** A number that only has too many digits for its type is not worth a note: its row is rejected. */
+    private boolean isReadOtherwise(ColumnEvidence evidence, Spelling spelling) {
+        String other = evidence.other();
+        String sign = String.valueOf(contract.csv().decimalSeparator());
+        return !other.isEmpty()
+                && !(SpelledValue.isNumber(evidence.column.type())
+                        && (spelling.decimal().isEmpty() || spelling.decimal().equals(sign))
+                        && other.matches("[-+]?\\d*[" + sign + "]?\\d*([eE][-+]?\\d+)?"));
+    }
+
+    private boolean holds(Question.Kind topic) {
+        return asDeclared && !contract.reading().open().contains(topic.topic(""));
+    }
+
+    private Optional<Spelling> ofNumbers(ColumnEvidence evidence, DecimalSign signs) throws UnreadableFileException {
+        NumberEvidence numbers = evidence.numbers;
+        Column column = evidence.column;
+        String declared = String.valueOf(contract.csv().decimalSeparator());
+        boolean holds = holds(Question.Kind.DECIMAL) && evidence.isDeclared(numbers.ambiguous());
+        // A stray value must not change what release 1.0 stored of the others.
+        String sign = holds && decisions.neverWaits() && evidence.hasFewOthers()
+                ? declared
+                : column.type() instanceof ColumnType.Int64
+                        ? signs.ofIntegers(numbers, column.source(), holds ? declared : "")
+                        : signs.of(numbers, column.source(), holds ? declared : "");
+        boolean hasPercentCells = evidence.cells.has(CellType.PERCENT)
+                && (!decisions.neverWaits() || contract.reading().percents().containsKey(column.name()));
+        if (!hasPercentCells
+                && !evidence.hasOthers()
+                && evidence.missing.isEmpty()
+                && (sign.isEmpty() || sign.equals(declared))
+                && (numbers.percent().isEmpty()
+                        || contract.reading().percents().get(column.name()) != Percent.FRACTION)) {
+            return Optional.empty();
+        }
+
+        List<Trait> traits = new ArrayList<>();
+        if (hasPercentCells || !numbers.percent().isEmpty()) {
+            traits.add(percent(evidence));
+        }
+        if (contract.reading().mode() == Mode.ASK && column.type() instanceof ColumnType.Decimal) {
+            traits.add(Trait.BINARY_NOISE);
+        }
+        return Optional.of(new Spelling(
+                sign,
+                Optional.empty(),
+                "",
+                currency(column, numbers.currencies()),
+                List.copyOf(evidence.missing),
+                traits));
+    }
+
+    /** Amounts in different currencies must not be added up. */
+    private String currency(Column column, List<String> found) throws UnreadableFileException {
+        String unit = Vocabulary.currency(column.unit().orElse(""));
+        String currency = unit.isEmpty() && !found.isEmpty() ? found.get(0) : unit;
+        List<String> others =
+                found.stream().filter(each -> !each.equals(currency)).toList();
+        if (!others.isEmpty()) {
+            decisions.decide(new Question(
+                    Question.Kind.UNIT,
+                    column.name(),
+                    Decisions.scope(found),
+                    Message.of("question.currency")
+                            .with("column", Decisions.shown(column.source()))
+                            .with("currency", currency)
+                            .with("others", others),
+                    List.of(new Choice("reject", Message.of("question.currency.reject")), Decisions.refusal())));
+        }
+        return currency;
+    }
+
+    private Trait percent(ColumnEvidence evidence) throws UnreadableFileException {
+        Column column = evidence.column;
+        String example = evidence.numbers.percent().isEmpty() ? "12%" : evidence.numbers.percent();
+        Percent scale = contract.reading().percents().get(column.name());
+        if (scale != null) {
+            return scale == Percent.FRACTION ? Trait.PERCENT_FRACTION : Trait.PERCENT_POINTS;
+        }
+        boolean hasCells = evidence.cells.has(CellType.PERCENT);
+        if (hasCells && contract.format().hasSheets() && contract.reading().mode() == Mode.COMPATIBLE) {
+            return Trait.PERCENT_FRACTION;
+        }
+        if (!hasCells
+                && ((column.source() + column.unit().orElse("")).contains("%")
+                        || contract.csv().numberSymbols().contains("%"))) {
+            return Trait.PERCENT_POINTS;
+        }
+        return Trait.valueOf(decisions.decide(new Question(
+                Question.Kind.PERCENT,
+                column.name(),
+                scope,
+                Message.of("question.percent")
+                        .with("column", Decisions.shown(column.source()))
+                        .with("example", example),
+                List.of(
+                        new Choice(Trait.PERCENT_POINTS.name(), Message.of("question.percent.points")),
+                        new Choice(Trait.PERCENT_FRACTION.name(), Message.of("question.percent.fraction"))))));
+    }
+
+    private Optional<Spelling> ofTimes(ColumnEvidence evidence, DayOrder orders) throws UnreadableFileException {
+        Column column = evidence.column;
+        String format = TimeTypes.format(column.type());
+        if (!evidence.hasOthers() && evidence.missing.isEmpty() && decisions.neverWaits()) {
+            return Optional.empty();
+        }
+        Optional<DateOrder> declared = Stream.of(format.split(Pattern.quote(ColumnType.OR), -1))
+                .filter(one -> evidence.declaresOrder() && !one.startsWith("yyyy") && !one.contains("MMM"))
+                .findFirst()
+                .flatMap(DayOrder::ofFormat);
+        Optional<DateOrder> order =
+                orders.of(evidence.times, column.source(), declared.filter(any -> holds(Question.Kind.DATE_ORDER)));
+        boolean isReordered = declared.isPresent() && !order.equals(declared);
+        if (!evidence.hasOthers() && evidence.missing.isEmpty() && !isReordered) {
+            return Optional.empty();
+        }
+        if (isReordered && !evidence.hasOthers()) {
+            decisions.note(Message.of("reading.reordered").with("column", Decisions.shown(column.source())));
+        }
+        String usual = evidence.times.examples().stream()
+                .findFirst()
+                .map(TimeEvidence.Example::time)
+                .filter(time -> TimeTypes.isPlain(time, column.type()))
+                .filter(time -> time.date().stream()
+                        .allMatch(date -> date.day(order.orElse(DateOrder.DMY), WrittenTime.ANY_FIRST_YEAR)
+                                .isPresent()))
+                .map(time -> time.pattern(order.orElse(DateOrder.DMY)))
+                .orElse(TimeTypes.iso(column.type()));
+        return Optional.of(new Spelling(
+                "",
+                order,
+                isReordered
+                        ? usual
+                        : evidence.hasFewOthers() || declared.isPresent() ? "" : usual + ColumnType.OR + format,
+                "",
+                List.copyOf(evidence.missing),
+                evidence.hasSerials() ? List.of(Trait.SERIAL_DATES) : List.of()));
+    }
+
+    /** Date cells are passed on in ISO 8601, unless a rule of the column is about their text, or its format is at least as exact. */
+    private static Optional<Spelling> withCells(ColumnEvidence evidence, Optional<Spelling> ofTexts) {
+        if (!evidence.cells.hasTimes()) {
+            return ofTexts;
+        }
+        Column column = evidence.column;
+        Spelling texts = ofTexts.orElse(Spelling.of(List.of(), List.of()));
+        String iso = TimeTypes.iso(column.type());
+        String format = texts.format().isEmpty() ? TimeTypes.format(column.type()) : texts.format();
+        if (column.pattern().isPresent()
+                || !column.allowed().isEmpty()
+                || format.startsWith("epoch")
+                || format.equals(iso + ".SSS")) {
+            return Optional.of(texts);
+        }
+        return Optional.of(new Spelling(
+                "",
+                texts.order(),
+                format.equals(iso) || format.startsWith(iso + ColumnType.OR)
+                        ? texts.format()
+                        : iso + ColumnType.OR + format,
+                "",
+                texts.missing(),
+                Stream.concat(texts.traits().stream(), Stream.of(Trait.ISO_CELLS))
+                        .toList()));
+    }
+
+    private Optional<Spelling> ofWords(ColumnEvidence evidence) {
+        if (!evidence.roundedCode().isEmpty()) {
+            decisions.note(Message.of("reading.rounded-code")
+                    .with("column", Decisions.shown(evidence.column.source()))
+                    .with("value", evidence.roundedCode()));
+        }
+        return Optional.of(Spelling.of(
+                        List.copyOf(evidence.missing), evidence.isPadded() ? List.of(Trait.PADDED) : List.of()))
+                .filter(any -> evidence.hasOthers() || evidence.isPadded() || !evidence.missing.isEmpty());
+    }
+}

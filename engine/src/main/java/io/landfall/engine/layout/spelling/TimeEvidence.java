@@ -1,0 +1,116 @@
+package io.landfall.engine.layout.spelling;
+
+import io.landfall.contract.reading.Spelling.DateOrder;
+import io.landfall.engine.value.WrittenDate;
+import io.landfall.engine.value.WrittenTime;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the dates and times of a column show of their spelling. */
+public final class TimeEvidence {
+    private static final int MAX_PATTERNS = 100;
+    private static final int MAX_DAYS = 20_000;
+
+    /** Two digits in front are a year only if the dates lie so many times closer together then. */
+    private static final int CLOSER = 10;
+
+    /** Different dates whose order their spelling does not show. */
+    private final Map<WrittenDate, String> open = new LinkedHashMap<>();
+
+    private final Map<String, Long> counts = new LinkedHashMap<>();
+    private final Map<String, Example> examples = new HashMap<>();
+
+    /** A value with its text. */
+    public record Example(WrittenTime time, String text) {}
+
+    /** Adds a value with its text. */
+    public void add(WrittenTime time, String text) {
+        time.date()
+                .filter(date -> date.fixed().isEmpty() && open.size() < MAX_DAYS)
+                .ifPresent(date -> open.putIfAbsent(date, text));
+        String pattern = time.pattern(DateOrder.DMY);
+        if (counts.size() < MAX_PATTERNS || counts.containsKey(pattern)) {
+            counts.merge(pattern, 1L, Long::sum);
+            examples.putIfAbsent(pattern, new Example(time, text));
+        }
+    }
+
+    /** A value of each pattern, the most frequent first. */
+    public List<Example> examples() {
+        return counts.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .map(pattern -> Objects.requireNonNull(examples.get(pattern.getKey())))
+                .toList();
+    }
+
+    boolean needsOrder() {
+        return !open.isEmpty();
+    }
+
+    boolean hasDots() {
+        return open.keySet().stream().allMatch(date -> date.template().contains("."));
+    }
+
+    /** How many different dates don't exist in an order. */
+    long misfits(DateOrder order) {
+        return open.size() - days(order).getCount();
+    }
+
+    /** The orders that remain, the likeliest first: those that fit all dates, or else any. */
+    List<DateOrder> orders(Optional<DateOrder> declared) {
+        List<DateOrder> orders = Stream.of(DateOrder.values())
+                .filter(order -> misfits(order) < open.size())
+                .sorted(Comparator.comparingLong(this::misfits).thenComparingLong(this::span))
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (orders.stream().anyMatch(order -> misfits(order) == 0)) {
+            orders.removeIf(order -> misfits(order) > 0);
+        }
+        if (!declared.equals(Optional.of(DateOrder.YMD))
+                && orders.stream()
+                        .anyMatch(order -> order != DateOrder.YMD
+                                && span(order) <= CLOSER * span(DateOrder.YMD)
+                                && (open.size() > 1
+                                        || hasDots()
+                                        || open.keySet()
+                                                .iterator()
+                                                .next()
+                                                .template()
+                                                .contains("/")))) {
+            orders.remove(DateOrder.YMD);
+        }
+        return orders;
+    }
+
+    /** The first date that exists in two of the orders, as different days. */
+    Optional<Map.Entry<WrittenDate, String>> ambiguous(List<DateOrder> orders) {
+        return open.entrySet().stream()
+                .filter(date -> orders.stream()
+                                .flatMap(order -> date.getKey().day(order, WrittenTime.ANY_FIRST_YEAR).stream())
+                                .distinct()
+                                .count()
+                        > 1)
+                .findFirst();
+    }
+
+    private long span(DateOrder order) {
+        LongSummaryStatistics days = days(order);
+        return days.getCount() == 0 ? 0 : days.getMax() - days.getMin();
+    }
+
+    private LongSummaryStatistics days(DateOrder order) {
+        return open.keySet().stream()
+                .flatMap(date -> date.day(order, WrittenTime.ANY_FIRST_YEAR).stream())
+                .mapToLong(LocalDate::toEpochDay)
+                .summaryStatistics();
+    }
+}

@@ -1,0 +1,63 @@
+package io.landfall.job.blocking;
+
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.config.JobSettings;
+import java.util.Collection;
+import java.util.concurrent.ExecutorService;
+import org.apache.flink.api.common.functions.OpenContext;
+import org.apache.flink.streaming.api.functions.async.ResultFuture;
+import org.apache.flink.streaming.api.functions.async.RichAsyncFunction;
+import org.jspecify.annotations.Nullable;
+
+/** A stage whose work blocks on HDFS and the mount. */
+public final class BlockingAsyncFunction<I, O> extends RichAsyncFunction<I, O> {
+    private static final long serialVersionUID = 1L;
+
+    private final JobSettings settings;
+    private final int threads;
+    private final Opener<I, O> opener;
+    private transient @Nullable BlockingWork blocking;
+    private transient @Nullable ExecutorService executor;
+    private transient @Nullable Work<I, O> work;
+
+    /** Works with this many threads in each task. */
+    public BlockingAsyncFunction(JobSettings settings, int threads, Opener<I, O> opener) {
+        this.settings = settings;
+        this.threads = threads;
+        this.opener = opener;
+    }
+
+    /** Makes the work, with its connection to HDFS, where it will run. */
+    @FunctionalInterface
+    public interface Opener<I, O> extends java.io.Serializable {
+        /** Makes it. */
+        Work<I, O> open(Hdfs hdfs) throws Exception;
+    }
+
+    /** The work on one element; gives what comes of it. */
+    @FunctionalInterface
+    public interface Work<I, O> {
+        /** Does it. */
+        Collection<O> apply(I element) throws Exception;
+    }
+
+    @Override
+    public void open(OpenContext context) throws Exception {
+        work = opener.open(Hdfs.connect(settings.hdfs()));
+        blocking = new BlockingWork();
+        executor = blocking.threads(threads);
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // open() comes first
+    public void asyncInvoke(I element, ResultFuture<O> result) {
+        blocking.run(executor, () -> work.apply(element), result);
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        if (blocking != null) {
+            blocking.close();
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.landfall.job.control.contracts;
+
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
+import io.landfall.contract.store.ProposedContract;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.control.order.Order;
+import io.landfall.job.control.order.RefusedException;
+import io.landfall.job.control.order.Words;
+import io.landfall.job.landing.LostFile;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds proposed contracts for commands. */
+final class ProposedContracts {
+    private static final String JSON = ".json";
+
+    private final Hdfs hdfs;
+
+    ProposedContracts(Hdfs hdfs) {
+        this.hdfs = hdfs;
+    }
+
+    /** The contract that is proposed for a new dataset, if there is one. */
+    Optional<ProposedContract> find(String dataset) throws IOException {
+        return dataset.matches("[a-z][a-z0-9-]{0,63}")
+                ? LostFile.read(hdfs, Layout.draft(dataset), ProposedContract.class)
+                : Optional.empty();
+    }
+
+    /** Says that there is none, and which others there are. */
+    RefusedException none(String meant) throws IOException {
+        List<String> names = hdfs.names(Layout.DRAFTS).stream()
+                .filter(name -> name.endsWith(JSON) && !name.startsWith("."))
+                .map(name -> name.substring(0, name.length() - JSON.length()))
+                .sorted()
+                .toList();
+        String name = Order.shortened(meant);
+        if (names.isEmpty()) {
+            return new RefusedException(Message.of("command.no-proposals").with("dataset", name));
+        }
+        return new RefusedException(Message.of("command.no-proposal")
+                .with("dataset", name)
+                .with("hint", Phrases.didYouMean(meant, names))
+                .with("others", Words.first(names.stream().map(Message::text).toList())));
+    }
+}

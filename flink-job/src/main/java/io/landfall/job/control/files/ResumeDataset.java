@@ -1,0 +1,30 @@
+package io.landfall.job.control.files;
+
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.control.order.Answer;
+import io.landfall.job.control.order.Handler;
+import io.landfall.job.control.order.Order;
+import io.landfall.job.control.order.RefusedException;
+import java.io.IOException;
+
+/** {@code resume}: hands out the files of a dataset again. Works for one whose contract is gone, too. */
+public final class ResumeDataset implements Handler {
+    private final Hdfs hdfs;
+
+    public ResumeDataset(Hdfs hdfs) {
+        this.hdfs = hdfs;
+    }
+
+    @Override
+    public Answer carryOut(Order order) throws IOException, RefusedException {
+        String dataset = order.required(Argument.DATASET);
+        if (!dataset.matches("[a-z][a-z0-9-]{0,63}") || !hdfs.exists(Layout.pause(dataset))) {
+            return Answer.done(Message.of("command.resume.before").with("dataset", Order.shortened(dataset)));
+        }
+        hdfs.delete(Layout.pause(dataset));
+        return Answer.done(Message.of("command.resume.done").with("dataset", dataset));
+    }
+}

@@ -1,0 +1,114 @@
+package io.landfall.job.control.files;
+
+import io.landfall.contract.dataset.KeepRules;
+import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.config.JobContracts;
+import io.landfall.job.control.order.Answer;
+import io.landfall.job.control.order.ChosenFiles;
+import io.landfall.job.control.order.Handler;
+import io.landfall.job.control.order.Order;
+import io.landfall.job.control.order.RefusedException;
+import io.landfall.job.control.order.Words;
+import io.landfall.job.landing.CommandLog;
+import io.landfall.job.landing.history.FileHistory;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code verify}: proves sealed files again, from the raw copy to the footers. Changes nothing. */
+public final class VerifyFiles implements Handler {
+    private final JobContracts contracts;
+    private final Hdfs hdfs;
+    private final FileHistory generations;
+    private final Proof proof;
+    private final Clock clock;
+
+    public VerifyFiles(JobContracts contracts, Hdfs hdfs, Proof proof, Clock clock) {
+        this.contracts = contracts;
+        this.hdfs = hdfs;
+        this.generations = new FileHistory(hdfs);
+        this.proof = proof;
+        this.clock = clock;
+    }
+
+    @Override
+    public Answer carryOut(Order order) throws IOException, RefusedException {
+        ChosenFiles chosen = ChosenFiles.of(order, contracts);
+        KeepRules keep = contracts.of(chosen.dataset()).orElseThrow().arrival().keep();
+        Instant now = clock.instant();
+        List<Message> deviations = new ArrayList<>();
+        int proven = 0;
+        long rows = 0;
+        int notSealed = 0;
+        LedgerEntry last = null;
+        for (String fileId : chosen.find(generations, contracts)) {
+            Optional<LedgerEntry> sealed = generations
+                    .of(chosen.dataset(), fileId)
+                    .newestSealed()
+                    .filter(entry -> keep.keepsAll(entry.sealedAt(), now));
+            if (sealed.isEmpty()) {
+                notSealed++;
+                continue;
+            }
+            last = sealed.get();
+            List<Message> found = proof.deviations(last);
+            FileRef file = last.file();
+            found.forEach(deviation -> deviations.add(Message.of("verify.deviation")
+                    .with("file", file.name())
+                    .with("generation", file.generation())
+                    .with("deviation", deviation)));
+            proven += found.isEmpty() ? 1 : 0;
+            rows += found.isEmpty() ? last.rows().read() : 0;
+        }
+        Message left =
+                notSealed == 0 ? Message.NONE : Message.of("verify.left-out").with("files", notSealed);
+        if (last == null) {
+            return Answer.refused(
+                    chosen.fileId().isPresent()
+                            ? Message.of("verify.not-sealed")
+                                    .with("fileId", chosen.fileId().get())
+                                    .with("dataset", chosen.dataset())
+                            : Message.of("verify.none")
+                                    .with("dataset", chosen.dataset())
+                                    .with("choice", chosen.inWords())
+                                    .with("leftOut", left));
+        }
+        if (!deviations.isEmpty()) {
+            String path = CommandLog.folder(order.id()) + "/deviations.txt";
+            hdfs.write(
+                    path, (String.join("\n", Message.inEnglish(deviations)) + "\n").getBytes(StandardCharsets.UTF_8));
+            return Answer.of(
+                    Outcome.FAILED,
+                    Message.of("verify.failed")
+                            .with("deviations", deviations.size())
+                            .with("files", proven)
+                            .with("first", Words.first(deviations))
+                            .with("path", path)
+                            .with("leftOut", left));
+        }
+        Message what = chosen.fileId().isPresent()
+                ? Message.of("verify.one-holds")
+                        .with("file", last.file().name())
+                        .with("generation", last.file().generation())
+                        .with("path", last.path())
+                : Message.of("verify.many-hold")
+                        .with("files", proven)
+                        .with("dataset", chosen.dataset())
+                        .with("choice", chosen.inWords());
+        return Answer.done(
+                Message.of("verify.done").with("what", what).with("rows", rows).with("leftOut", left));
+    }
+
+    @Override
+    public boolean isLong() {
+        return true;
+    }
+}

@@ -1,0 +1,122 @@
+package io.landfall.job.control.janitor;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.KeepRules;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.KeptRows;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.Hdfs.Child;
+import io.landfall.job.landing.history.FileHistory;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+
+/** Removes rows, rejected rows and untouched copies that are older than their contract keeps them. */
+final class ExpireFiles {
+    private final Hdfs hdfs;
+
+    ExpireFiles(Hdfs hdfs) {
+        this.hdfs = hdfs;
+    }
+
+    /** Removes what a dataset no longer keeps. */
+    void expire(DatasetContract contract, Instant now, Sweep sweep) throws IOException {
+        String dataset = contract.dataset();
+        KeepRules keep = contract.arrival().keep();
+        Optional<Instant> rows = keep.rows().map(now::minus);
+        if (rows.isPresent()) {
+            // Readers must know it first. A longer time that is declared later does not bring removed rows back.
+            if (!sweep.isDryRun() && rows.get().isAfter(hdfs.ledger().keptSince(dataset))) {
+                hdfs.write(Layout.keptRows(dataset), Json.bytes(new KeptRows(rows.get())));
+            }
+            parts("curated/" + dataset, dataset, rows.get(), sweep);
+            parts(Layout.TABLES + "/" + dataset, dataset, rows.get(), sweep);
+        }
+        Optional<Duration> rejects = keep.rejects();
+        if (rejects.isPresent()) {
+            parts("quarantine/" + dataset, dataset, now.minus(rejects.get()), sweep);
+        }
+        Optional<Duration> copies = keep.rawCopies();
+        if (copies.isPresent()) {
+            copies(dataset, now.minus(copies.get()), sweep);
+        }
+    }
+
+    private void parts(String folder, String dataset, Instant before, Sweep sweep) throws IOException {
+        for (Child day : hdfs.list(folder)) {
+            Map<String, Boolean> old = new HashMap<>();
+            for (Child part : hdfs.list(day.path())) {
+                Matcher name = Janitor.PART.matcher(part.name());
+                if (name.matches() && part.modified().isBefore(before)) {
+                    String unit = name.group(1);
+                    if (!old.containsKey(unit)) {
+                        old.put(unit, isSealedBefore(new UnitRef(dataset, unit), before));
+                    }
+                    if (Boolean.TRUE.equals(old.get(unit))) {
+                        remove(part, sweep);
+                    }
+                }
+            }
+        }
+    }
+
+    private void copies(String dataset, Instant before, Sweep sweep) throws IOException {
+        for (Child day : hdfs.list(Layout.RAW + "/" + dataset)) {
+            for (Child unit : hdfs.list(day.path())) {
+                boolean isOld = unit.folder()
+                        && unit.modified().isBefore(before)
+                        && UnitRef.isId(unit.name())
+                        && isSealedBefore(new UnitRef(dataset, unit.name()), before)
+                        && !isKeptForAnswers(new UnitRef(dataset, unit.name()), before);
+                if (isOld) {
+                    for (Child file : hdfs.list(unit.path())) {
+                        remove(file, sweep);
+                    }
+                    if (!sweep.isDryRun()) {
+                        hdfs.deleteFolder(unit.path());
+                    }
+                }
+            }
+        }
+    }
+
+    private boolean isSealedBefore(UnitRef unit, Instant before) throws IOException {
+        List<LedgerEntry> entries = hdfs.ledger().entries(unit).orElse(List.of());
+        return !entries.isEmpty()
+                && entries.stream().allMatch(entry -> entry.sealedAt().isBefore(before));
+    }
+
+    /** The time of a copy does not begin while its file waits for an answer. */
+    private boolean isKeptForAnswers(UnitRef unit, Instant before) throws IOException {
+        for (LedgerEntry entry : hdfs.ledger().entries(unit).orElse(List.of())) {
+            if (entry.question().isPresent()) {
+                FileHistory.OfFile known =
+                        new FileHistory(hdfs).of(unit.dataset(), entry.file().fileId());
+                boolean isInUse = known.newest()
+                        .filter(newest -> newest.raw().equals(entry.raw()))
+                        .filter(newest -> newest.question().isPresent()
+                                || !newest.sealedAt().isBefore(before))
+                        .isPresent();
+                if (isInUse || !known.open().isEmpty()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private void remove(Child file, Sweep sweep) throws IOException {
+        if (!sweep.isDryRun()) {
+            hdfs.delete(file.path());
+        }
+        sweep.count(file, Sweep.Kind.EXPIRED);
+    }
+}

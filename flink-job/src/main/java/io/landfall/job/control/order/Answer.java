@@ -1,0 +1,39 @@
+package io.landfall.job.control.order;
+
+import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.message.Message;
+import io.landfall.job.landing.Claim;
+import java.util.List;
+
+/**
+ * What came of carrying out a command.
+ *
+ * @param outcome whether it was done
+ * @param message one line for people
+ * @param claims files that it has processed again
+ * @param events of files that it closed
+ */
+public record Answer(Outcome outcome, Message message, List<Claim> claims, List<StageEvent> events) {
+    /** Copies the lists. */
+    public Answer {
+        claims = List.copyOf(claims);
+        events = List.copyOf(events);
+    }
+
+    public static Answer of(Outcome outcome, Message message) {
+        return new Answer(outcome, message, List.of(), List.of());
+    }
+
+    public static Answer done(Message message) {
+        return of(Outcome.DONE, message);
+    }
+
+    public static Answer refused(Message message) {
+        return of(Outcome.REFUSED, message);
+    }
+
+    public static Answer failed(Message message) {
+        return of(Outcome.FAILED, message);
+    }
+}

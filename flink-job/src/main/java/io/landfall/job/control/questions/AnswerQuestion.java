@@ -1,0 +1,192 @@
+package io.landfall.job.control.questions;
+
+import io.landfall.contract.answer.Choices;
+import io.landfall.contract.answer.LastingAnswers;
+import io.landfall.contract.answer.LastingAnswers.Alias;
+import io.landfall.contract.answer.LastingAnswers.Lasting;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.config.JobContracts;
+import io.landfall.job.control.order.Answer;
+import io.landfall.job.control.order.ChosenFiles;
+import io.landfall.job.control.order.ClaimEach;
+import io.landfall.job.control.order.Handler;
+import io.landfall.job.control.order.Order;
+import io.landfall.job.control.order.RefusedException;
+import io.landfall.job.control.order.Words;
+import io.landfall.job.landing.CommandLog;
+import io.landfall.job.landing.claim.ReprocessFile;
+import io.landfall.job.landing.claim.ReprocessFile.Terms;
+import io.landfall.job.landing.history.FileHistory;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** {@code answer}: starts the next generation of the files that wait with a question, with the answer in its claim. */
+public final class AnswerQuestion implements Handler {
+    private final JobContracts contracts;
+    private final Hdfs hdfs;
+    private final FileHistory history;
+    private final CommandLog commands;
+    private final ReprocessFile reprocess;
+    private final KeepAnswers kept;
+    private final ClaimEach each;
+    private final Clock clock;
+
+    public AnswerQuestion(JobContracts contracts, Hdfs hdfs, KeepAnswers kept, ClaimEach each, Clock clock) {
+        this.contracts = contracts;
+        this.hdfs = hdfs;
+        this.history = new FileHistory(hdfs);
+        this.commands = new CommandLog(hdfs);
+        this.reprocess = new ReprocessFile(hdfs);
+        this.kept = kept;
+        this.each = each;
+        this.clock = clock;
+    }
+
+    /** What a command means. It is kept first, so that it is the same whenever the command is carried out again. */
+    private record Plan(List<FileRef> files, String choice, Message label, List<Lasting> lasting) {}
+
+    @Override
+    public Answer carryOut(Order order) throws IOException, RefusedException {
+        String dataset = order.dataset(contracts);
+        Optional<Plan> before = commands.read(order.id(), "plan", Plan.class);
+        Plan plan =
+                before.isPresent() ? before.get() : commands.keep(order.id(), "plan", plan(order, dataset), Plan.class);
+        kept.add(order, plan.lasting());
+        String contract = order.latestContract(contracts);
+        LastingAnswers lasting = LastingAnswers.read(hdfs, dataset);
+        Function<LedgerEntry, Terms> terms = waiting -> {
+            Map<String, String> answers = new TreeMap<>(waiting.allAnswers());
+            answers.put(order.required(Argument.QUESTION), plan.choice());
+            return new Terms(
+                    contract,
+                    waiting.corrections(),
+                    answers,
+                    lasting.forFile(waiting.file().name()),
+                    false);
+        };
+        ClaimEach.Claimed claimed =
+                each.claim(dataset, plan.files(), file -> reprocess.claimAfter(file, order.id(), terms));
+        return claimed.answer(inWords(plan, claimed.claims().size()));
+    }
+
+    private Plan plan(Order order, String dataset) throws IOException, RefusedException {
+        Optional<String> fileId = order.find(Argument.FILE_ID);
+        List<LedgerEntry> waiting = answerable(
+                order,
+                fileId.isPresent()
+                        ? history.of(dataset, fileId.get()).newest().stream().toList()
+                        : hdfs.ledger().waiting(dataset));
+        Question question = waiting.get(0).question().orElseThrow();
+        Question.Choice choice =
+                Choices.find(question, order.required(Argument.CHOICE)).orElseThrow();
+        if (!order.isOn(Argument.LASTING)) {
+            return new Plan(files(waiting.stream()), choice.value(), choice.label(), List.of());
+        }
+        if (!Choices.canLast(question, choice)) {
+            throw new RefusedException(Message.of("answer.cannot-last"));
+        }
+        Optional<Alias> alias = question.alias(choice.value())
+                .map(header -> new Alias(
+                        question.subject(), header.replaceAll("(?U)\\s+", " ").strip()));
+        Function<LedgerEntry, String> folder = entry ->
+                alias.isPresent() ? "" : LastingAnswers.folderOf(entry.file().name());
+        Set<String> folders = waiting.stream().map(folder).collect(Collectors.toCollection(TreeSet::new));
+        Message label =
+                Message.of("answer.given").with("question", question.text()).with("choice", choice.label());
+        List<LedgerEntry> all =
+                fileId.isPresent() ? answerable(order, hdfs.ledger().waiting(dataset)) : waiting;
+        return new Plan(
+                files(all.stream().filter(entry -> folders.contains(folder.apply(entry)))),
+                choice.value(),
+                choice.label(),
+                folders.stream()
+                        .map(name -> new Lasting(
+                                question.id(),
+                                name,
+                                choice.value(),
+                                label,
+                                alias,
+                                order.requestedBy(),
+                                clock.instant()))
+                        .toList());
+    }
+
+    /** Further files go on waiting, and the same answer can be given again for them. */
+    private static List<FileRef> files(Stream<LedgerEntry> entries) {
+        return entries.limit(ChosenFiles.MOST).map(LedgerEntry::file).toList();
+    }
+
+    /** The entries whose question is the command's and offers its choice; at least one. */
+    private static List<LedgerEntry> answerable(Order order, List<LedgerEntry> entries) throws RefusedException {
+        List<LedgerEntry> asking = entries.stream()
+                .filter(entry -> entry.question().map(Question::id).equals(order.find(Argument.QUESTION)))
+                .toList();
+        if (asking.isEmpty()) {
+            throw new RefusedException(Message.of("answer.not-open").with("dataset", order.required(Argument.DATASET)));
+        }
+        String choice = order.required(Argument.CHOICE);
+        List<LedgerEntry> offering = asking.stream()
+                .filter(entry ->
+                        Choices.find(entry.question().orElseThrow(), choice).isPresent())
+                .toList();
+        if (offering.isEmpty()) {
+            throw new RefusedException(Message.of("answer.no-choice")
+                    .with("choice", Order.shortened(choice))
+                    .with(
+                            "choices",
+                            asking.get(0).question().orElseThrow().choices().stream()
+                                    .map(Choices::argument)
+                                    .toList()));
+        }
+        return offering;
+    }
+
+    private Message inWords(Plan plan, int files) throws IOException {
+        List<Message> words = new ArrayList<>();
+        if (plan.choice().equals(Question.REFUSE)) {
+            words.add(Message.of("answer.refused").with("files", files));
+            for (FileRef file : plan.files()) {
+                if (history.sealedBefore(file).isPresent()) {
+                    words.add(Message.of("answer.earlier-rows").with("file", file.name()));
+                }
+            }
+        } else {
+            words.add(Message.of("answer.done").with("choice", plan.label()).with("files", files));
+        }
+        if (!plan.lasting().isEmpty()) {
+            words.add(plan.lasting()
+                    .get(0)
+                    .alias()
+                    .map(alias -> Message.of("answer.alias")
+                            .with("header", alias.header())
+                            .with("column", alias.column()))
+                    .orElse(Message.of("answer.lasting")));
+        }
+        return Words.first(words);
+    }
+
+    @Override
+    public boolean isLong() {
+        return true;
+    }
+
+    @Override
+    public boolean changesFiles() {
+        return true;
+    }
+}

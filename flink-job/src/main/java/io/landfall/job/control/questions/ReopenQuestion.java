@@ -1,0 +1,133 @@
+package io.landfall.job.control.questions;
+
+import io.landfall.contract.answer.LastingAnswers;
+import io.landfall.contract.answer.LastingAnswers.Lasting;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.LedgerEntry.Status;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.config.JobContracts;
+import io.landfall.job.control.order.Answer;
+import io.landfall.job.control.order.ClaimEach;
+import io.landfall.job.control.order.Handler;
+import io.landfall.job.control.order.Order;
+import io.landfall.job.control.order.RefusedException;
+import io.landfall.job.landing.CommandLog;
+import io.landfall.job.landing.claim.ReprocessFile;
+import io.landfall.job.landing.claim.ReprocessFile.Terms;
+import io.landfall.job.landing.history.FileHistory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+
+/**
+ * {@code reopen}: takes answers back and reads their files again, so that these ask again. For one file, the lasting
+ * answers of its folder stay for other files. An alias always goes, since no file asks while the contract has it.
+ */
+public final class ReopenQuestion implements Handler {
+    private final JobContracts contracts;
+    private final Hdfs hdfs;
+    private final CommandLog commands;
+    private final ReprocessFile reprocess;
+    private final KeepAnswers kept;
+    private final ClaimEach each;
+
+    public ReopenQuestion(JobContracts contracts, Hdfs hdfs, KeepAnswers kept, ClaimEach each) {
+        this.contracts = contracts;
+        this.hdfs = hdfs;
+        this.commands = new CommandLog(hdfs);
+        this.reprocess = new ReprocessFile(hdfs);
+        this.kept = kept;
+        this.each = each;
+    }
+
+    /** What a command means. It is kept first, so that it is the same whenever the command is carried out again. */
+    private record Plan(List<FileRef> files, List<String> questions, List<Lasting> lasting) {
+
+        Map<String, String> othersOf(Map<String, String> answers) {
+            Map<String, String> others = new TreeMap<>(answers);
+            questions.forEach(others::remove);
+            return others;
+        }
+    }
+
+    @Override
+    public Answer carryOut(Order order) throws IOException, RefusedException {
+        String dataset = order.dataset(contracts);
+        Optional<Plan> before = commands.read(order.id(), "plan", Plan.class);
+        Plan plan =
+                before.isPresent() ? before.get() : commands.keep(order.id(), "plan", plan(order, dataset), Plan.class);
+        kept.remove(order, plan.lasting());
+        String contract = order.latestContract(contracts);
+        LastingAnswers lasting = LastingAnswers.read(hdfs, dataset);
+        Function<LedgerEntry, Terms> terms = entry -> new Terms(
+                contract,
+                entry.corrections(),
+                plan.othersOf(entry.allAnswers()),
+                plan.othersOf(lasting.forFile(entry.file().name())),
+                false);
+        ClaimEach.Claimed claimed =
+                each.claim(dataset, plan.files(), file -> reprocess.claimAfter(file, order.id(), terms));
+        List<Message> words = new ArrayList<>();
+        for (String pattern : new LastingAnswers(plan.lasting()).patterns()) {
+            words.add(Message.of("command.include.undone").with("pattern", pattern));
+        }
+        if (words.isEmpty()) {
+            words.add(
+                    Message.of("answer.reopened").with("files", claimed.claims().size()));
+        }
+        for (LastingAnswers.Alias alias : new LastingAnswers(plan.lasting()).aliases()) {
+            words.add(Message.of("answer.alias-removed")
+                    .with("header", alias.header())
+                    .with("column", alias.column()));
+        }
+        return claimed.answer(Message.all(words));
+    }
+
+    private Plan plan(Order order, String dataset) throws IOException, RefusedException {
+        Optional<String> fileId = order.find(Argument.FILE_ID);
+        if (fileId.isEmpty() && order.find(Argument.QUESTION).isEmpty()) {
+            throw new RefusedException(Message.of("answer.which"));
+        }
+        Optional<LedgerEntry> named = fileId.isPresent()
+                ? new FileHistory(hdfs).of(dataset, fileId.get()).newest()
+                : Optional.empty();
+        Map<String, String> own = named.map(LedgerEntry::allAnswers).orElse(Map.of());
+        List<String> questions = order.find(Argument.QUESTION).map(List::of).orElse(List.copyOf(own.keySet()));
+        // Files of other senders may rightly have another answer than the named one.
+        BiPredicate<String, String> isMeant = (question, choice) ->
+                questions.contains(question) && (fileId.isEmpty() || choice.equals(own.get(question)));
+        boolean all = fileId.isEmpty() || order.isOn(Argument.ALL_FILES);
+        List<FileRef> files = (all ? hdfs.ledger().answered(dataset).stream() : named.stream())
+                .filter(entry -> entry.status() != Status.DUPLICATE)
+                .filter(entry -> entry.allAnswers().entrySet().stream()
+                        .anyMatch(answer -> isMeant.test(answer.getKey(), answer.getValue())))
+                .map(LedgerEntry::file)
+                .toList();
+        List<Lasting> lasting = LastingAnswers.read(hdfs, dataset).answers().stream()
+                .filter(answer -> isMeant.test(answer.question(), answer.choice())
+                        && (all || answer.alias().isPresent()))
+                .toList();
+        if (files.isEmpty() && lasting.isEmpty()) {
+            throw new RefusedException(Message.of("answer.none-given").with("dataset", dataset));
+        }
+        return new Plan(files, questions, lasting);
+    }
+
+    @Override
+    public boolean isLong() {
+        return true;
+    }
+
+    @Override
+    public boolean changesFiles() {
+        return true;
+    }
+}

@@ -1,0 +1,176 @@
+package io.landfall.job.landing.claim;
+
+import io.landfall.contract.answer.LastingAnswers;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.engine.hdfs.Hashes;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.arrival.ArrivalNotice.SettledFile;
+import io.landfall.job.arrival.ArrivalNotice.WaitingFile;
+import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.ClaimedFile;
+import io.landfall.job.landing.LostFile;
+import io.landfall.job.landing.history.FileHistory;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Gives each version of a file a generation of its own, and puts files that settled together into units of work. Claims and
+ * ledger on HDFS decide, not Flink's state, so that a restore of any savepoint finds the same generations again.
+ */
+final class ClaimFiles {
+    private static final int LEAST_TOGETHER = 2;
+
+    private final Hdfs hdfs;
+    private final FileHistory history;
+
+    ClaimFiles(Hdfs hdfs) {
+        this.hdfs = hdfs;
+        this.history = new FileHistory(hdfs);
+    }
+
+    /**
+     * Finds or makes the claims of these versions. A version that is sealed already gets a claim that stands nowhere.
+     *
+     * @param settled files of one dataset, found under one contract, last changed on one day (UTC)
+     */
+    List<Claim> claim(String dataset, List<SettledFile> settled) throws IOException {
+        synchronized (history.claimLock(dataset)) {
+            List<Claim> claims = new ArrayList<>();
+            LastingAnswers answers = LastingAnswers.read(hdfs, dataset);
+            List<SettledFile> alone =
+                    settled.size() < LEAST_TOGETHER ? settled : together(dataset, settled, answers, claims);
+            for (SettledFile file : alone) {
+                claims.add(alone(file, answers));
+            }
+            return claims;
+        }
+    }
+
+    /** Claims the files that were never seen before as one unit; gives those that are not in such a unit. */
+    private List<SettledFile> together(
+            String dataset, List<SettledFile> settled, LastingAnswers answers, List<Claim> claims) throws IOException {
+        Map<String, SettledFile> byId = new TreeMap<>();
+        settled.forEach(file -> byId.put(FileRef.idOf(dataset, file.name()), file));
+        Map<String, Claim> openUnits = history.openUnits(dataset, byId.keySet());
+        Set<String> known = known(dataset, byId.keySet());
+        Set<Claim> open = new LinkedHashSet<>();
+        List<ClaimedFile> fresh = new ArrayList<>();
+        List<SettledFile> alone = new ArrayList<>();
+        for (Map.Entry<String, SettledFile> each : byId.entrySet()) {
+            SettledFile file = each.getValue();
+            FileRef first = new FileRef(dataset, each.getKey(), 1, file.name());
+            Optional<Claim> claim = Optional.ofNullable(openUnits.get(each.getKey()));
+            if (claim.flatMap(of -> of.find(first))
+                    .filter(of -> of.isVersion(file))
+                    .isPresent()) {
+                open.add(claim.get());
+            } else if (claim.isPresent() || known.contains(each.getKey())) {
+                alone.add(file);
+            } else {
+                fresh.add(ClaimedFile.of(first, file, answers));
+            }
+        }
+        claims.addAll(open);
+        if (fresh.size() >= LEAST_TOGETHER) {
+            fresh.sort(Comparator.comparing(file -> file.file().name()));
+            claims.add(own(Claim.of(
+                    new UnitRef(dataset, id(fresh)), fresh, settled.get(0).contract())));
+        } else {
+            fresh.forEach(file -> alone.add(byId.get(file.file().fileId())));
+        }
+        return alone;
+    }
+
+    /** Ids of files that were claimed or sealed before. */
+    private Set<String> known(String dataset, Set<String> fileIds) throws IOException {
+        // The queue first: an entry is written before its file leaves the queue.
+        Set<String> known = new HashSet<>();
+        for (String name : hdfs.among(Layout.queue(dataset), names(fileIds, ".claim"))) {
+            known.add(name.substring(0, name.indexOf('-')));
+        }
+        for (String name : hdfs.among(Layout.ledger(dataset), names(fileIds, ".jsonl"))) {
+            known.add(name.substring(0, name.indexOf('-')));
+        }
+        known.addAll(history.sealedUnits(dataset, fileIds).keySet());
+        return known;
+    }
+
+    private static Set<String> names(Set<String> fileIds, String suffix) {
+        Set<String> names = new TreeSet<>();
+        fileIds.forEach(fileId -> names.add(fileId + "-g1" + suffix));
+        return names;
+    }
+
+    /** The same versions of the same files always give the same unit. */
+    private static String id(List<ClaimedFile> files) {
+        MessageDigest digest = Hashes.digest("SHA-256");
+        files.stream()
+                .sorted(Comparator.comparing(file -> file.file().fileId()))
+                .map(file -> file.file().fileId() + " " + file.bytes() + " " + file.modified() + "\n")
+                .forEach(line -> digest.update(line.getBytes(StandardCharsets.UTF_8)));
+        return "u" + Hashes.hex(digest).substring(0, 16);
+    }
+
+    /** Writes a claim, unless it stands. */
+    private Claim own(Claim claim) throws IOException {
+        if (hdfs.writeNew(Layout.claim(claim.unit()), Json.bytes(claim))) {
+            return claim;
+        }
+        return LostFile.read(hdfs, Layout.claim(claim.unit()), Claim.class)
+                .orElse(claim); // sealed since: landing finds its ledger
+    }
+
+    private Claim alone(SettledFile settled, LastingAnswers answers) throws IOException {
+        String fileId = FileRef.idOf(settled.dataset(), settled.name());
+        for (int generation = 1; ; generation++) {
+            FileRef file = new FileRef(settled.dataset(), fileId, generation, settled.name());
+            ClaimedFile claimed = ClaimedFile.of(file, settled, answers);
+            Optional<Claim> open = history.openUnit(file);
+            Optional<LedgerEntry> closed = history.entry(file);
+            if (closed.isPresent()) {
+                if (ClaimedFile.isVersion(settled, closed.get())) {
+                    UnitRef unit = new UnitRef(file.dataset(), closed.get().unit());
+                    return Claim.of(unit, List.of(claimed), settled.contract());
+                }
+            } else if (open.isPresent()) {
+                if (open.get().find(file).filter(of -> of.isVersion(settled)).isPresent()) {
+                    return open.get();
+                }
+            } else {
+                Claim own = own(Claim.of(claimed, settled.contract()));
+                boolean isMine = own.reprocess().isEmpty()
+                        && own.find(file).filter(of -> of.isVersion(settled)).isPresent();
+                if (isMine && history.entry(file).isEmpty()) {
+                    return own;
+                }
+                generation -= isMine ? 1 : 0; // it was sealed between the two looks: look at this generation again
+            }
+        }
+    }
+
+    /** The generation that a file which waits now would get; nothing is claimed. */
+    FileRef expected(WaitingFile waiting) throws IOException {
+        String fileId = FileRef.idOf(waiting.dataset(), waiting.name());
+        for (int generation = 1; ; generation++) {
+            FileRef file = new FileRef(waiting.dataset(), fileId, generation, waiting.name());
+            if (!history.isOpen(file) && history.entry(file).isEmpty()) {
+                return file;
+            }
+        }
+    }
+}

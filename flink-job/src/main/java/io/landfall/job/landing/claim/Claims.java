@@ -1,0 +1,19 @@
+package io.landfall.job.landing.claim;
+
+import io.landfall.contract.event.StageEvent;
+import io.landfall.job.landing.Claim;
+import java.util.List;
+
+/**
+ * What came of arrivals or of a command.
+ *
+ * @param claims units that are to be landed
+ * @param events what is to be published
+ */
+public record Claims(List<Claim> claims, List<StageEvent> events) {
+    /** Copies the lists. */
+    public Claims {
+        claims = List.copyOf(claims);
+        events = List.copyOf(events);
+    }
+}

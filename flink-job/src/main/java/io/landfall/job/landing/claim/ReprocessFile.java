@@ -1,0 +1,241 @@
+package io.landfall.job.landing.claim;
+
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.KeptCompanion;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.LedgerEntry.Status;
+import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.Claim.Reprocess;
+import io.landfall.job.landing.ClaimedFile;
+import io.landfall.job.landing.CommandLog;
+import io.landfall.job.landing.LostFile;
+import io.landfall.job.landing.history.FileHistory;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Claims a new generation for a closed file, so that its raw copy is processed again under the present contract. The same
+ * command always gives the same generation of a file.
+ */
+public final class ReprocessFile {
+    private final Hdfs hdfs;
+    private final CommandLog commands;
+    private final FileHistory history;
+
+    /** Claims on this file system. */
+    public ReprocessFile(Hdfs hdfs) {
+        this.hdfs = hdfs;
+        this.commands = new CommandLog(hdfs);
+        this.history = new FileHistory(hdfs);
+    }
+
+    /**
+     * What a file is processed with.
+     *
+     * @param contract SHA-256 of the contract
+     * @param corrections corrected rows, if there are any
+     * @param answers what people answered for this file
+     * @param lasting the lasting answers of its folder
+     * @param keepsLayout whether it is read by its earlier layout
+     */
+    public record Terms(
+            String contract,
+            Optional<KeptCompanion> corrections,
+            Map<String, String> answers,
+            Map<String, String> lasting,
+            boolean keepsLayout) {
+
+        /** Those of an entry, but for the corrections. */
+        static Terms of(LedgerEntry entry, Optional<KeptCompanion> corrections) {
+            return new Terms(entry.contractSha256(), corrections, entry.allAnswers(), Map.of(), true);
+        }
+    }
+
+    /** Why a file can't be processed again; for the person who asked. */
+    public static final class NotPossibleException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        private final Message coded;
+
+        NotPossibleException(Message message) {
+            super(message.english());
+            this.coded = message;
+        }
+
+        /** The message for any language. */
+        public Message coded() {
+            return coded;
+        }
+    }
+
+    /**
+     * Claims a generation after the newest one of a file.
+     *
+     * @param commandId names the command; given again, it changes nothing
+     * @param terms what it is processed with, by the ledger entry whose raw copy is used
+     * @throws NotPossibleException if there is no such file, it is still on its way, or it has no raw copy
+     */
+    public Claim claim(String dataset, String fileId, String commandId, Function<LedgerEntry, Terms> terms)
+            throws IOException, NotPossibleException {
+        return claim(dataset, fileId, commandId, this::source, terms);
+    }
+
+    /** Claims the generation after the newest one of a file, whatever became of that; see {@link #claim}. */
+    public Claim claimNext(String dataset, String fileId, String commandId) throws IOException, NotPossibleException {
+        return claim(
+                dataset,
+                fileId,
+                commandId,
+                known -> known.newest().orElseThrow(),
+                newest -> Terms.of(newest, Optional.empty()));
+    }
+
+    /** Claims the generation after this one, which must still be the newest; see {@link #claim}. */
+    public Claim claimAfter(FileRef file, String commandId, Function<LedgerEntry, Terms> terms)
+            throws IOException, NotPossibleException {
+        return claim(file.dataset(), file.fileId(), commandId, known -> still(file, known.newest()), terms);
+    }
+
+    /** Claims a generation that differs from the one that counts only in its corrections; see {@link #claim}. */
+    public Claim claimCorrected(FileRef file, String commandId, KeptCompanion corrections)
+            throws IOException, NotPossibleException {
+        Source counting = known -> {
+            if (known.newest().flatMap(LedgerEntry::question).isPresent()) {
+                throw new NotPossibleException(Message.of("answer.first").with("file", file.name()));
+            }
+            return still(file, known.newestSealed());
+        };
+        return claim(
+                file.dataset(), file.fileId(), commandId, counting, entry -> Terms.of(entry, Optional.of(corrections)));
+    }
+
+    private static LedgerEntry still(FileRef file, Optional<LedgerEntry> now) throws NotPossibleException {
+        return now.filter(entry -> entry.file().generation() == file.generation())
+                .orElseThrow(() ->
+                        new NotPossibleException(Message.of("answer.changed").with("file", file.name())));
+    }
+
+    /** Chooses the entry that a new generation goes by. */
+    private interface Source {
+        LedgerEntry of(FileHistory.OfFile known) throws IOException, NotPossibleException;
+    }
+
+    private Claim claim(
+            String dataset, String fileId, String commandId, Source source, Function<LedgerEntry, Terms> terms)
+            throws IOException, NotPossibleException {
+        if (!fileId.matches("[0-9a-f]{16}")) {
+            throw new NotPossibleException(Message.of("reprocess.bad-id").with("fileId", fileId));
+        }
+        Optional<Claim> before = commands.read(commandId, fileId, Claim.class);
+        return before.isPresent()
+                ? before.get()
+                : commands.keep(commandId, fileId, reserve(dataset, fileId, commandId, source, terms), Claim.class);
+    }
+
+    private Claim reserve(
+            String dataset, String fileId, String commandId, Source choice, Function<LedgerEntry, Terms> terms)
+            throws IOException, NotPossibleException {
+        while (true) {
+            FileHistory.OfFile known = history.of(dataset, fileId);
+            Optional<LedgerEntry> newest = known.newest();
+            if (newest.isEmpty()) {
+                throw new NotPossibleException(
+                        known.open().isEmpty()
+                                ? Message.of("reprocess.unknown-file")
+                                        .with("dataset", dataset)
+                                        .with("fileId", fileId)
+                                : Message.of("reprocess.first-time").with("fileId", fileId));
+            }
+            String name = newest.get().file().name();
+            if (!known.open().isEmpty()) {
+                UnitRef open =
+                        UnitRef.of(new FileRef(dataset, fileId, known.open().get(0), name));
+                Optional<Claim> claim = LostFile.read(hdfs, Layout.claim(open), Claim.class);
+                if (claim.flatMap(Claim::reprocess)
+                        .filter(of -> of.command().equals(commandId))
+                        .isPresent()) {
+                    return claim.get();
+                }
+                throw new NotPossibleException(Message.of("reprocess.busy").with("file", name));
+            }
+            LedgerEntry source = choice.of(known);
+            Terms with = terms.apply(source);
+            Reprocess reprocess = new Reprocess(
+                    commandId, source.file().generation(), with.corrections(), with.answers(), with.keepsLayout());
+            FileRef next = new FileRef(dataset, fileId, known.next(), name);
+            Claim claim = claim(next, source, with, reprocess);
+            if (hdfs.writeNew(Layout.claim(claim.unit()), Json.bytes(claim))) {
+                if (history.entry(claim.files().get(0).file()).isEmpty()) {
+                    return claim;
+                }
+                hdfs.delete(Layout.claim(claim.unit())); // claimed and closed by others since the look
+            }
+        }
+    }
+
+    private static Claim claim(FileRef file, LedgerEntry source, Terms terms, Reprocess reprocess) {
+        ClaimedFile claimed = new ClaimedFile(
+                file,
+                source.bytes(),
+                source.modified(),
+                source.timings().getOrDefault(LedgerEntry.ARRIVED, source.modified()),
+                Optional.empty(),
+                List.of(),
+                terms.lasting());
+        return new Claim(
+                UnitRef.of(file),
+                LocalDate.ofInstant(source.modified(), ZoneOffset.UTC),
+                terms.contract(),
+                List.of(claimed),
+                Optional.of(reprocess));
+    }
+
+    /** The entry on the generation whose raw copy is the file's newest content. */
+    private LedgerEntry source(FileHistory.OfFile known) throws IOException, NotPossibleException {
+        LedgerEntry newest = known.newest().orElseThrow();
+        if (newest.status() == Status.CORRECTION) {
+            throw new NotPossibleException(Message.of("reprocess.correction")
+                    .with("file", newest.file().name()));
+        }
+        for (int i = known.closed().size() - 1; i >= 0; i--) {
+            LedgerEntry entry = known.closed().get(i);
+            boolean hasContent = entry.status() != Status.DUPLICATE && entry.status() != Status.WITHDRAWN;
+            if (hasContent && !entry.sha256().isEmpty() && hasContentOf(newest, entry)) {
+                if (entry.status() == Status.SEALED && entry.raw().isEmpty()) {
+                    throw new NotPossibleException(Message.of("reprocess.erased")
+                            .with("file", newest.file().name()));
+                }
+                return entry;
+            }
+        }
+        if (newest.status() == Status.DUPLICATE) {
+            throw new NotPossibleException(Message.of("reprocess.duplicate")
+                    .with("file", newest.file().name())
+                    .with("original", newest.duplicateOf().orElseThrow()));
+        }
+        Optional<RawCopy> raw = newest.raw();
+        if (raw.isEmpty() || !hdfs.exists(raw.get().path())) {
+            throw new NotPossibleException(
+                    Message.of("reprocess.no-copy").with("file", newest.file().name()));
+        }
+        return newest;
+    }
+
+    /** By the hash; a generation that failed before its hash was known has the content of the same version. */
+    private static boolean hasContentOf(LedgerEntry newest, LedgerEntry entry) {
+        return newest.sha256().isEmpty()
+                ? entry.bytes() == newest.bytes() && entry.modified().equals(newest.modified())
+                : entry.sha256().equals(newest.sha256());
+    }
+}

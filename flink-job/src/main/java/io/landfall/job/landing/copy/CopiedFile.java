@@ -1,0 +1,57 @@
+package io.landfall.job.landing.copy;
+
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.KeptCompanion;
+import io.landfall.contract.ledger.LedgerEntry.Failure;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.manifest.Inspection;
+import io.landfall.job.landing.ClaimedFile;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A claimed file whose bytes were read.
+ *
+ * @param claimed the version that was claimed
+ * @param sha256 in hex; empty if it could not be read
+ * @param md5 in hex, if its checksum file has one
+ * @param inspection what it is made of, if that was found out on the way
+ * @param failure why it can't be processed, if that is known already
+ * @param companions what an earlier generation kept
+ */
+public record CopiedFile(
+        ClaimedFile claimed,
+        String sha256,
+        Optional<String> md5,
+        Optional<Inspection> inspection,
+        Optional<Failure> failure,
+        List<KeptCompanion> companions) {
+    public static CopiedFile failed(ClaimedFile claimed, String sha256, Failure failure) {
+        return new CopiedFile(claimed, sha256, Optional.empty(), Optional.empty(), Optional.of(failure), List.of());
+    }
+
+    /** One that could not be read. */
+    static CopiedFile refused(ClaimedFile claimed, String reason, Message message) {
+        return failed(claimed, "", new Failure("landing", reason, message));
+    }
+
+    public FileRef file() {
+        return claimed.file();
+    }
+
+    /** Whether there is a copy of it. */
+    public boolean isCopied() {
+        return !sha256.isEmpty();
+    }
+
+    /** Whether its copy is what its checksum file says. */
+    public boolean agrees(String checksum) {
+        return checksum.equalsIgnoreCase("sha256:" + sha256)
+                || md5.filter(hash -> checksum.equalsIgnoreCase("md5:" + hash)).isPresent();
+    }
+
+    /** Whether it can't be processed, whatever someone answers. */
+    public boolean isRefused() {
+        return failure.filter(known -> known.question().isEmpty()).isPresent();
+    }
+}

@@ -1,0 +1,288 @@
+package io.landfall.job.landing.copy;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.KeptCompanion;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hashes;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.InspectContent;
+import io.landfall.engine.inspection.RowDigest;
+import io.landfall.engine.inspection.ScanInPassing;
+import io.landfall.engine.manifest.Inspection;
+import io.landfall.format.source.BytesOriginal;
+import io.landfall.format.source.Original;
+import io.landfall.format.source.UnreadableFileException;
+import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.Claim.Reprocess;
+import io.landfall.job.landing.ClaimedFile;
+import io.landfall.job.landing.LostFile;
+import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
+import io.landfall.job.landing.copy.InboxReader.MountException;
+import io.landfall.job.landing.copy.Inputs.Input;
+import io.landfall.job.landing.history.FileHistory;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.hadoop.fs.FSDataOutputStream;
+
+/**
+ * Reads the files of a claim and keeps their untouched copies. One file streams to a file of its own; many small ones are
+ * read into memory and kept in one tar; a file that is processed again has a copy already. Only this class knows the
+ * difference.
+ */
+public final class CopyFiles {
+    static final Message CHANGED = Message.of("file.changed");
+
+    /** The mount takes its time for each file, whatever its size. */
+    private static final int FILES_AT_ONCE = 4;
+
+    private final Hdfs hdfs;
+    private final long rangeBytes;
+    private final Inputs inputs;
+    private final CopyFile copy;
+    private final FileHistory history;
+    private final ThreadPoolExecutor readers;
+
+    public CopyFiles(Hdfs hdfs, Inputs inputs, CopyFile copy, long rangeBytes) {
+        this.hdfs = hdfs;
+        this.rangeBytes = rangeBytes;
+        this.inputs = inputs;
+        this.copy = copy;
+        this.history = new FileHistory(hdfs);
+        this.readers = new ThreadPoolExecutor(
+                FILES_AT_ONCE, FILES_AT_ONCE, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), CopyFiles::thread);
+        readers.allowCoreThreadTimeOut(true); // nothing closes this: threads without work end by themselves
+    }
+
+    private static Thread thread(Runnable work) {
+        Thread thread = new Thread(work, "read small files");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /**
+     * Reads the files of a claim.
+     *
+     * @param folder where their copies go
+     * @throws IOException if HDFS fails; nothing is known of the files then
+     */
+    public RawCopies copy(Claim claim, DatasetContract contract, String folder) throws IOException {
+        if (claim.reprocess().isPresent()) {
+            return again(claim.files().get(0), claim.reprocess().get());
+        }
+        return claim.unit().isOfMany() ? together(claim, contract, folder) : alone(claim, contract, folder);
+    }
+
+    private RawCopies alone(Claim claim, DatasetContract contract, String folder) throws IOException {
+        ClaimedFile file = claim.files().get(0);
+        RawCopy place = RawCopy.single(folder);
+        boolean md5 = file.checksum().filter(sum -> sum.startsWith("md5:")).isPresent();
+        Optional<CopyFile.Copy<ScanInPassing>> made;
+        try {
+            made = copy.copy(
+                    input(file),
+                    md5,
+                    place.path(),
+                    () -> new ScanInPassing(contract, rangeBytes, file.bytes(), claim.answersFor(file)));
+        } catch (InaccessibleException e) {
+            return nothing(CopiedFile.refused(file, e.reason(), e.coded()));
+        }
+        if (made.isEmpty()) {
+            return nothing(CopiedFile.refused(file, "changed", CHANGED));
+        }
+        CopyFile.Copy<ScanInPassing> copied = made.get();
+        RawCopies.Keeper keeper = kept -> {
+            if (kept.isEmpty()) {
+                hdfs.delete(copied.temporary());
+                return Map.of();
+            }
+            hdfs.publish(copied.temporary(), place.path());
+            return Map.of(file.file().key(), place);
+        };
+        return new RawCopies(
+                List.of(seen(file, copied.sha256(), copied.md5(), copied.witness())),
+                Optional.of(new RawCopy(folder + "/" + copied.temporary().getName(), 0)),
+                keeper);
+    }
+
+    private static RawCopies nothing(CopiedFile file) {
+        return new RawCopies(List.of(file), Optional.empty(), kept -> Map.of());
+    }
+
+    private static CopiedFile seen(ClaimedFile file, String sha256, Optional<String> md5, ScanInPassing scan) {
+        try {
+            return new CopiedFile(file, sha256, md5, scan.finish(), Optional.empty(), List.of());
+        } catch (UnreadableFileException e) {
+            return new CopiedFile(file, sha256, md5, Optional.empty(), Optional.of(e.failure("landing")), List.of());
+        }
+    }
+
+    /** A small file that was read into memory. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record SmallFile(CopiedFile copied, byte[] content) {}
+
+    private RawCopies together(Claim claim, DatasetContract contract, String folder) throws IOException {
+        List<SmallFile> read = readAll(claim, contract);
+        RawCopies.Keeper keeper = kept -> keep(
+                folder,
+                read.stream()
+                        .filter(file -> kept.contains(file.copied().file().key()))
+                        .toList());
+        return new RawCopies(read.stream().map(SmallFile::copied).toList(), Optional.empty(), keeper);
+    }
+
+    private Map<String, RawCopy> keep(String folder, List<SmallFile> files) throws IOException {
+        TarOfCopies tar = new TarOfCopies(files.stream()
+                .map(file -> new TarOfCopies.Copy(
+                        file.copied().file().key(),
+                        file.copied().file().name(),
+                        file.copied().claimed().modified(),
+                        file.copied().sha256(),
+                        file.content()))
+                .toList());
+        String path = folder + "/" + tar.fileName();
+        org.apache.hadoop.fs.Path temporary = hdfs.temporary(path);
+        try (FSDataOutputStream out = hdfs.create(temporary)) {
+            tar.write(out);
+            out.hsync();
+        }
+        hdfs.publish(temporary, path);
+        Map<String, RawCopy> copies = new HashMap<>();
+        for (int i = 0; i < files.size(); i++) {
+            copies.put(
+                    files.get(i).copied().file().key(),
+                    new RawCopy(path, tar.offsets().get(i)));
+        }
+        return copies;
+    }
+
+    private List<SmallFile> readAll(Claim claim, DatasetContract contract) throws IOException {
+        List<Future<SmallFile>> reading = new ArrayList<>();
+        for (ClaimedFile file : claim.files()) {
+            reading.add(readers.submit(() -> read(file, contract)));
+        }
+        List<SmallFile> read = new ArrayList<>();
+        try {
+            for (Future<SmallFile> each : reading) {
+                read.add(each.get());
+            }
+            return read;
+        } catch (ExecutionException e) {
+            throw new IOException("reading the files of unit " + claim.unit().id() + " failed", e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the job ended while small files were read", e);
+        } finally {
+            reading.forEach(each -> each.cancel(true));
+        }
+    }
+
+    private SmallFile read(ClaimedFile file, DatasetContract contract) throws IOException {
+        byte[] nothing = new byte[0];
+        Optional<byte[]> content;
+        try {
+            content = inputs.patiently(input(file), () -> once(input(file)));
+        } catch (InaccessibleException e) {
+            return new SmallFile(CopiedFile.refused(file, e.reason(), e.coded()), nothing);
+        }
+        if (content.isEmpty()) {
+            return new SmallFile(CopiedFile.refused(file, "changed", CHANGED), nothing);
+        }
+        return new SmallFile(inspected(file, contract, content.get()), content.get());
+    }
+
+    private static Input input(ClaimedFile file) {
+        return new Input(file.file().dataset(), file.file().name(), file.bytes(), file.modified());
+    }
+
+    private Optional<byte[]> once(Input input) throws IOException, InaccessibleException {
+        byte[] content = new byte[Math.toIntExact(input.bytes())];
+        boolean complete;
+        try (InputStream in = inputs.open(input)) {
+            complete = in.readNBytes(content, 0, content.length) == content.length && in.read() < 0;
+        } catch (NoSuchFileException | AccessDeniedException | MountException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new MountException(e);
+        }
+        boolean same = complete && inputs.isUnchanged(input);
+        return same ? Optional.of(content) : Optional.empty();
+    }
+
+    private CopiedFile inspected(ClaimedFile file, DatasetContract contract, byte[] content) throws IOException {
+        String sha256 = Hashes.sha256(content);
+
+        try {
+            Original original = new BytesOriginal(content);
+            Inspection inspection = RowDigest.added(
+                    new InspectContent(contract, rangeBytes, file.lastingAnswers()).inspect(original),
+                    contract,
+                    original);
+            return new CopiedFile(file, sha256, Optional.empty(), Optional.of(inspection), Optional.empty(), List.of());
+        } catch (UnreadableFileException e) {
+            return CopiedFile.failed(file, sha256, e.failure("landing"));
+        }
+    }
+
+    /** The copy that an earlier generation left. */
+    private RawCopies again(ClaimedFile file, Reprocess reprocess) throws IOException {
+        FileRef source = new FileRef(
+                file.file().dataset(),
+                file.file().fileId(),
+                reprocess.generation(),
+                file.file().name());
+        Optional<LedgerEntry> earlier = history.entry(source);
+        Optional<RawCopy> raw = earlier.flatMap(LedgerEntry::raw);
+        if (raw.isEmpty()) {
+            return nothing(CopiedFile.refused(
+                    file,
+                    "missing-on-hdfs",
+                    Message.of("file.entry-removed").with("generation", reprocess.generation())));
+        }
+        List<KeptCompanion> companions = Stream.concat(
+                        earlier.get().companions().stream()
+                                .filter(companion -> !companion.path().isEmpty()
+                                        && !companion.name().equals(KeptCompanion.CORRECTIONS)),
+                        reprocess.corrections().stream())
+                .toList();
+        String known = earlier.get().sha256();
+        try {
+            String sha256 = known.isEmpty() ? sha256(raw.get(), file.bytes()) : known;
+            CopiedFile copied =
+                    new CopiedFile(file, sha256, Optional.empty(), Optional.empty(), Optional.empty(), companions);
+            return new RawCopies(
+                    List.of(copied), raw, kept -> Map.of(file.file().key(), raw.get()));
+        } catch (IOException e) {
+            return new RawCopies(
+                    List.of(CopiedFile.failed(file, known, LostFile.ofReprocess(raw.get(), e))),
+                    raw,
+                    kept -> Map.of(file.file().key(), raw.get()));
+        }
+    }
+
+    private String sha256(RawCopy copy, long length) throws IOException {
+        MessageDigest digest = Hashes.digest("SHA-256");
+        try (InputStream in = new DigestInputStream(hdfs.open(copy, length), digest)) {
+            in.transferTo(OutputStream.nullOutputStream());
+        }
+        return Hashes.hex(digest);
+    }
+}

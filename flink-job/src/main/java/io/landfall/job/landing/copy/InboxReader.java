@@ -1,0 +1,165 @@
+package io.landfall.job.landing.copy;
+
+import io.landfall.contract.message.Message;
+import io.landfall.job.arrival.FileNameCodec;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+
+/**
+ * Reads files of the mounted inbox. A mount that fails is waited for; a single file that can't be read while the mount
+ * answers is reported after some tries.
+ */
+public final class InboxReader implements Inputs {
+    private static final int TRIES = 6;
+    private static final long FIRST_PAUSE_MILLIS = 500;
+    private static final long LONGEST_PAUSE_MILLIS = 15_000;
+
+    private final Path inbox;
+
+    public InboxReader(String inbox) {
+        this.inbox = Path.of(inbox);
+    }
+
+    /** The mount can't give the file's bytes now. */
+    static final class MountException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        MountException(IOException cause) {
+            super(cause);
+        }
+    }
+
+    /** The file in the inbox can't be read, for its sender; the mount itself answers. */
+    public static final class InaccessibleException extends Exception {
+        private static final long serialVersionUID = 1L;
+        private final String reason;
+
+        private final Message coded;
+
+        public InaccessibleException(String reason, Message message) {
+            super(message.english());
+            this.coded = message;
+            this.reason = reason;
+        }
+
+        /** The message for any language. */
+        public Message coded() {
+            return coded;
+        }
+
+        public String reason() {
+            return reason;
+        }
+    }
+
+    /** The file with this name; one that would lead out of the inbox was never listed, and is refused here once more. */
+    Path path(String dataset, String name) throws InaccessibleException {
+        Path folder = inbox.resolve(dataset);
+        Path source = FileNameCodec.path(folder, name).normalize();
+        if (!source.startsWith(folder) || source.equals(folder)) {
+            throw new InaccessibleException("unsafe-name", Message.of("file.unsafe-name"));
+        }
+        return source;
+    }
+
+    /** Whether there is such a file now. */
+    boolean has(Input input) {
+        try {
+            return Files.exists(path(input.dataset(), input.name()), LinkOption.NOFOLLOW_LINKS);
+        } catch (InaccessibleException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public InputStream open(Input input) throws IOException, InaccessibleException {
+        Path source = path(input.dataset(), input.name());
+        return ofMount(() -> Files.newInputStream(source, LinkOption.NOFOLLOW_LINKS));
+    }
+
+    @Override
+    public boolean isUnchanged(Input input) throws IOException, InaccessibleException {
+        return isUnchanged(path(input.dataset(), input.name()), input.bytes(), input.modified());
+    }
+
+    private interface MountCall<T> {
+        T call() throws IOException;
+    }
+
+    private static <T> T ofMount(MountCall<T> call) throws IOException {
+        try {
+            return call.call();
+        } catch (NoSuchFileException | AccessDeniedException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new MountException(e);
+        }
+    }
+
+    /** Whether the file still has this size and time. */
+    boolean isUnchanged(Path source, long bytes, Instant modified) throws IOException {
+        BasicFileAttributes now =
+                ofMount(() -> Files.readAttributes(source, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS));
+        return now.isRegularFile()
+                && now.size() == bytes
+                && now.lastModifiedTime().toInstant().equals(modified);
+    }
+
+    @Override
+    public <T> T patiently(Input input, Callable<T> work) throws IOException, InaccessibleException {
+        return patiently(work);
+    }
+
+    /** Does a piece of work in the inbox, again and again while the mount doesn't answer. */
+    <T> T patiently(Callable<T> work) throws IOException, InaccessibleException {
+        long pause = FIRST_PAUSE_MILLIS;
+        int tries = 0;
+        while (true) {
+            try {
+                return work.call();
+            } catch (NoSuchFileException e) {
+                if (answers()) {
+                    throw new InaccessibleException("vanished", Message.of("file.vanished"));
+                }
+            } catch (AccessDeniedException e) {
+                throw new InaccessibleException("unreadable", Message.of("file.denied"));
+            } catch (MountException e) {
+                if (answers() && ++tries >= TRIES) {
+                    throw new InaccessibleException(
+                            "unreadable", Message.of("file.unreadable").with("error", e.getCause()));
+                }
+            } catch (IOException | RuntimeException | InaccessibleException e) {
+                throw e;
+            } catch (Exception e) {
+                throw new IOException(e);
+            }
+            pause(pause);
+            pause = Math.min(pause * 2, LONGEST_PAUSE_MILLIS);
+        }
+    }
+
+    private boolean answers() {
+        try (var entries = Files.newDirectoryStream(inbox)) {
+            return entries.iterator().hasNext();
+        } catch (IOException e) {
+            return false; // waits: the arrival stage reports the state of the mount
+        }
+    }
+
+    private static void pause(long millis) throws IOException {
+        try {
+            Thread.sleep(millis);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("stopped while it waited for the mount", e);
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package io.landfall.job.landing.unit;
+
+import io.landfall.contract.dataset.ArrivalRules.Checksum;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.FileRules;
+import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.KeptCompanion;
+import io.landfall.contract.ledger.LedgerEntry.Failure;
+import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.InspectContent;
+import io.landfall.engine.inspection.RowDigest;
+import io.landfall.engine.manifest.Inspection;
+import io.landfall.format.csv.RecordRange;
+import io.landfall.format.source.Original;
+import io.landfall.format.source.UnreadableFileException;
+import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.ClaimedFile;
+import io.landfall.job.landing.LostFile;
+import io.landfall.job.landing.copy.CopiedFile;
+import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Decides whether a copied file goes on, waits for an answer, or is refused, and keeps its companions. */
+final class ExamineFile {
+    private static final String STAGE = "landing";
+
+    private final Hdfs hdfs;
+    private final LandCompanions companions;
+    private final EarlierReading earlier;
+    private final long rangeBytes;
+
+    ExamineFile(Hdfs hdfs, LandCompanions companions, long rangeBytes) {
+        this.hdfs = hdfs;
+        this.earlier = new EarlierReading(hdfs);
+        this.companions = companions;
+        this.rangeBytes = rangeBytes;
+    }
+
+    /**
+     * Examines a file of a claim.
+     *
+     * @param raw its copy, unless it was inspected in memory
+     * @throws IOException if HDFS fails
+     */
+    ExaminedFile examine(Claim claim, DatasetContract contract, CopiedFile copied, Optional<RawCopy> raw)
+            throws IOException {
+        List<KeptCompanion> came = new ArrayList<>(copied.companions());
+        if (copied.isRefused()) {
+            return ExaminedFile.stopped(copied, copied.failure(), came);
+        }
+        String folder = Layout.raw(claim.unit(), claim.date());
+        Failure failure;
+        try {
+            // Both come before any question: the generation that an answer starts does not see the inbox.
+            if (claim.reprocess().isEmpty()) {
+                checkChecksum(copied, contract);
+            }
+            came.addAll(companions.fromInbox(copied.claimed(), folder));
+            if (copied.failure().isPresent()) {
+                return ExaminedFile.stopped(copied, copied.failure(), came);
+            }
+            Inspection inspection = copied.inspection().isPresent()
+                    ? copied.inspection().get()
+                    : inspect(claim, contract, raw.orElseThrow());
+            checkRows(inspection, contract);
+            if (raw.isPresent() && !claim.keepsLayout()) {
+                inspection = RowDigest.added(
+                        inspection,
+                        contract,
+                        hdfs.original(raw.get(), copied.claimed().bytes()));
+            }
+            for (Inspection.EntryCompanion inside : inspection.companions()) {
+                came.removeIf(
+                        companion -> companion.name().equals(inside.companion().name()));
+                came.add(companions.fromEntry(
+                        folder,
+                        inside.companion(),
+                        inside.entryName(),
+                        inside.content(),
+                        copied.claimed().modified()));
+            }
+            ExaminedFile examined = new ExaminedFile(
+                    copied,
+                    Optional.of(inspection),
+                    Optional.empty(),
+                    companions.complete(came, contract, inspection.charset()));
+            return raw.isEmpty() || claim.keepsLayout()
+                    ? examined
+                    : earlier.carryCorrections(claim, contract, examined, raw.get());
+        } catch (UnreadableFileException e) {
+            failure = e.failure(STAGE);
+        } catch (InaccessibleException e) {
+            failure = new Failure(STAGE, e.reason(), e.coded());
+        } catch (InvalidContractException e) {
+            failure = LostFile.failure(STAGE, e); // the one that corrections were made under
+        } catch (IOException e) {
+            if (claim.reprocess().isEmpty()) {
+                throw e;
+            }
+            failure = LostFile.ofReprocess(raw.orElseThrow(), e);
+        }
+        return ExaminedFile.stopped(copied, Optional.of(failure), came);
+    }
+
+    private Inspection inspect(Claim claim, DatasetContract contract, RawCopy raw) throws IOException {
+        ClaimedFile file = claim.files().get(0);
+        InspectContent content = new InspectContent(contract, rangeBytes, claim.answersFor(file));
+        Original original = hdfs.original(raw, file.bytes());
+        return claim.keepsLayout() ? earlier.again(claim, content, original) : content.inspect(original);
+    }
+
+    private static void checkRows(Inspection inspection, DatasetContract contract) throws UnreadableFileException {
+        long rows = inspection.ranges().stream().mapToLong(RecordRange::rows).sum();
+        if (rows > FileRules.MOST_ROWS_WITH_KEYS && !contract.fileRules().keys().isEmpty()) {
+            throw new UnreadableFileException(
+                    "too-many-rows",
+                    Message.of("file.many-keys").with("rows", rows).with("max", FileRules.MOST_ROWS_WITH_KEYS));
+        }
+    }
+
+    private static void checkChecksum(CopiedFile copied, DatasetContract contract) throws UnreadableFileException {
+        Optional<String> checksum = copied.claimed().checksum();
+        if (checksum.isPresent() && !copied.agrees(checksum.get())) {
+            throw new UnreadableFileException(
+                    "checksum",
+                    Message.of("file.checksum").with("expected", checksum.get()).with("sha256", copied.sha256()));
+        }
+        Checksum wanted = contract.arrival().checksum();
+        if (wanted != Checksum.OPTIONAL && checksum.isEmpty()) {
+            throw new UnreadableFileException(
+                    "no-checksum",
+                    Message.of("file.no-checksum")
+                            .with("file", copied.file().name())
+                            .with("kind", wanted.name().toLowerCase(Locale.ROOT)));
+        }
+    }
+}

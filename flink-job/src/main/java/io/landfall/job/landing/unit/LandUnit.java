@@ -1,0 +1,263 @@
+package io.landfall.job.landing.unit;
+
+import io.landfall.contract.dataset.ArrivalRules.Duplicates;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.LedgerEntry.Failure;
+import io.landfall.contract.ledger.RawCopy;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.PinnedContracts;
+import io.landfall.engine.manifest.LandedFile;
+import io.landfall.engine.manifest.Manifest;
+import io.landfall.engine.manifest.Manifest.Split;
+import io.landfall.engine.manifest.SqlInputs;
+import io.landfall.job.config.JobSettings;
+import io.landfall.job.event.LedgerEvents;
+import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.LostFile;
+import io.landfall.job.landing.QueuePointer;
+import io.landfall.job.landing.copy.AllInputs;
+import io.landfall.job.landing.copy.CopiedFile;
+import io.landfall.job.landing.copy.CopyFile;
+import io.landfall.job.landing.copy.CopyFiles;
+import io.landfall.job.landing.copy.InboxReader;
+import io.landfall.job.landing.copy.Inputs;
+import io.landfall.job.landing.copy.RawCopies;
+import io.landfall.job.landing.history.ContentHolder;
+import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.history.WriteLedger;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+
+/**
+ * Lands a claimed unit: reads each of its files once, keeps their untouched bytes, and writes down in one manifest what each
+ * is made of. The manifest's rename is the commit; a pointer in the queue hands the unit over to parsing. A file that can't
+ * be processed does not hold up the others. Doing it again finds the manifest and changes nothing.
+ */
+public final class LandUnit {
+    private static final String STAGE = "landing";
+    private static final int UNITS_REMEMBERED = 1_000;
+    private static final int UNITS_IN_MEMORY = 2;
+
+    private final long rangeBytes;
+    private final PinnedContracts contracts;
+    private final Hdfs hdfs;
+    private final Clock clock;
+    private final Inputs inputs;
+    private final CopyFiles copies;
+    private final ExamineFile examining;
+    private final ContentHolders contents;
+    private final FileHistory history;
+    private final WriteLedger ledger;
+    private final Semaphore inMemory = new Semaphore(UNITS_IN_MEMORY);
+    private final Map<UnitRef, Boolean> done = new LinkedHashMap<>() {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<UnitRef, Boolean> eldest) {
+            return size() > UNITS_REMEMBERED;
+        }
+    };
+
+    /** Lands files of the inbox, and what the collector fetched, on this file system. */
+    public LandUnit(JobSettings settings, Hdfs hdfs, Clock clock) {
+        this(settings, hdfs, clock, new AllInputs(new InboxReader(settings.inbox()), hdfs));
+    }
+
+    LandUnit(JobSettings settings, Hdfs hdfs, Clock clock, Inputs inputs) {
+        this.inputs = inputs;
+        CopyFile copy = new CopyFile(inputs, hdfs);
+        this.rangeBytes = settings.rangeBytes();
+        this.contracts = new PinnedContracts(hdfs);
+        this.hdfs = hdfs;
+        this.clock = clock;
+        this.copies = new CopyFiles(hdfs, inputs, copy, settings.rangeBytes());
+        this.examining = new ExamineFile(hdfs, new LandCompanions(copy, hdfs), rangeBytes);
+        this.contents = new ContentHolders(hdfs);
+        this.history = new FileHistory(hdfs);
+        this.ledger = new WriteLedger(hdfs, clock);
+    }
+
+    /**
+     * Lands the unit, unless this very object has.
+     *
+     * @return the events of its files; also of those that are sealed already, since nothing else may publish them
+     * @throws IOException if HDFS fails; nothing is known of its files then
+     */
+    public List<StageEvent> land(Claim claim) throws IOException {
+        Optional<List<LedgerEntry>> sealed = hdfs.ledger().entries(claim.unit());
+        if (sealed.isPresent()) {
+            inputs.remove(claim);
+            return ledger.again(claim, sealed.get());
+        }
+        synchronized (done) {
+            if (claim.unit().isOfMany() && done.containsKey(claim.unit())) {
+                return List.of(); // several batches of arrivals may find the same open unit
+            }
+        }
+        Optional<Manifest> landed = landedBefore(claim);
+        Manifest manifest = landed.isPresent() ? landed.get() : landNow(claim);
+        List<StageEvent> events = handOver(manifest);
+        inputs.remove(claim);
+        synchronized (done) {
+            done.put(claim.unit(), true);
+        }
+        return events;
+    }
+
+    private Optional<Manifest> landedBefore(Claim claim) throws IOException {
+        return hdfs.read(Layout.manifest(claim.unit(), claim.date())).flatMap(LostFile.unlessDamaged(Manifest::read));
+    }
+
+    private Manifest landNow(Claim claim) throws IOException {
+        DatasetContract contract;
+        try {
+            contract = contracts.of(claim.unit().dataset(), claim.contract());
+        } catch (InvalidContractException | FileNotFoundException e) {
+            Failure failure = LostFile.failure(STAGE, e);
+            List<LandedFile> files = claim.files().stream()
+                    .map(file -> ExaminedFile.stopped(
+                                    CopiedFile.failed(file, "", failure), Optional.of(failure), List.of())
+                            .landed(Optional.empty(), Optional.empty()))
+                    .toList();
+            return new Manifest(
+                    claim.unit(), claim.date(), "", "", clock.instant(), files, List.of(), Optional.empty());
+        }
+        String folder = Layout.raw(claim.unit(), claim.date());
+        if (!claim.unit().isOfMany()) {
+            RawCopies copied = copies.copy(claim, contract, folder);
+            boolean isGone =
+                    copied.files().get(0).failure().map(Failure::reason).equals(Optional.of(AllInputs.GONE));
+            // Landed twice at the same time, the second finds no content, but what the first has made of it.
+            Optional<Manifest> meanwhile = isGone ? landedBefore(claim) : Optional.empty();
+            return meanwhile.isPresent() ? meanwhile.get() : commit(claim, contract, folder, copied);
+        }
+        inMemory.acquireUninterruptibly();
+        try {
+            RawCopies copied = copies.copy(claim, contract, folder);
+            synchronized (history.contentLock(claim.unit().dataset())) { // the manifest enters the files' contents
+                Optional<Manifest> meanwhile = landedBefore(claim);
+                return meanwhile.isPresent() ? meanwhile.get() : commit(claim, contract, folder, copied);
+            }
+        } finally {
+            inMemory.release();
+        }
+    }
+
+    private Manifest commit(Claim claim, DatasetContract contract, String folder, RawCopies copied) throws IOException {
+        List<LandedFile> files = landed(claim, contract, folder, copied);
+        boolean hasKeys = !contract.fileRules().keys().isEmpty();
+        List<Split> splits = PlanSplits.of(files, rangeBytes, contract.format(), hasKeys);
+        Optional<SqlInputs> sql = contract.sql().isPresent()
+                ? Optional.of(SqlInputs.now(contract.sql().get(), hdfs))
+                : Optional.empty();
+        Manifest manifest = new Manifest(
+                claim.unit(),
+                claim.date(),
+                contract.version(),
+                contract.sha256(),
+                clock.instant(),
+                files,
+                splits,
+                sql,
+                claim.ownAnswers());
+        if (splits.isEmpty()) {
+            return manifest; // all that is to be known of it stands in the ledger
+        }
+        hdfs.write(Layout.manifest(claim.unit(), claim.date()), manifest.bytes());
+        if (claim.unit().isOfMany()) {
+            history.landed(manifest);
+        }
+        return manifest;
+    }
+
+    /** Examines the files and keeps their copies. Only a file that goes on makes later ones with its content duplicates. */
+    private List<LandedFile> landed(Claim claim, DatasetContract contract, String folder, RawCopies copied)
+            throws IOException {
+        boolean skipsDuplicates = contract.arrival().duplicates() == Duplicates.SKIP && contents.mayRepeat(claim);
+        Map<String, ContentHolder> older =
+                new HashMap<>(skipsDuplicates ? contents.holders(claim.unit(), copied.files()) : Map.of());
+        Map<String, FileRef> holders = new HashMap<>();
+        older.forEach((sha256, holder) -> holders.put(sha256, holder.file()));
+        Map<FileRef, FileRef> repeated = new HashMap<>();
+        List<ExaminedFile> files = new ArrayList<>();
+        SameRows sameRows = new SameRows(hdfs, claim, copied.files());
+        for (CopiedFile file : copied.files()) {
+            FileRef holder = file.isRefused() ? null : holders.get(file.sha256());
+            if (holder != null) {
+                repeated.put(file.file(), holder);
+                files.add(ExaminedFile.stopped(file, Optional.empty(), file.companions()));
+                continue;
+            }
+            ExaminedFile examined = sameRows.check(examining.examine(claim, contract, file, copied.single()));
+            files.add(examined);
+            if (skipsDuplicates && examined.failure().isEmpty()) {
+                holders.put(file.sha256(), file.file());
+                if (!claim.unit().isOfMany()) {
+                    RawCopy place =
+                            claim.reprocess().isPresent() ? copied.single().orElseThrow() : RawCopy.single(folder);
+                    contents.enter(file, place).ifPresent(faster -> {
+                        older.put(file.sha256(), faster);
+                        repeated.put(file.file(), faster.file());
+                    });
+                }
+            }
+        }
+        Map<String, RawCopy> raw = new HashMap<>(copied.keeper()
+                .keep(copied.files().stream()
+                        .filter(file -> file.isCopied() && !repeated.containsKey(file.file()))
+                        .map(file -> file.file().key())
+                        .collect(Collectors.toSet())));
+        older.values().forEach(holder -> raw.put(holder.file().key(), holder.raw()));
+        List<LandedFile> landed = new ArrayList<>();
+        for (ExaminedFile file : files) {
+            Optional<FileRef> holder =
+                    Optional.ofNullable(repeated.get(file.copied().file()));
+            landed.add(file.landed(
+                    Optional.ofNullable(
+                            raw.get(holder.orElse(file.copied().file()).key())),
+                    holder));
+        }
+        return landed;
+    }
+
+    /** Queues the unit for parsing; one of which no file goes on is closed at once. */
+    private List<StageEvent> handOver(Manifest manifest) throws IOException {
+        if (manifest.splits().isEmpty()) {
+            return ledger.close(
+                    manifest.unit(),
+                    manifest.files().stream().map(manifest::entry).toList());
+        }
+        QueuePointer pointer = new QueuePointer(Layout.manifest(manifest.unit(), manifest.date()));
+        hdfs.write(Layout.queue(manifest.unit()), Json.bytes(pointer));
+        if (hdfs.exists(Layout.ledger(manifest.unit()))) {
+            // sealed while it was landed a second time: a pointer behind the seal would stand in the queue for ever
+            ledger.leaveQueue(manifest.unit());
+        }
+        return manifest.files().stream()
+                .filter(LandedFile::goesOn)
+                .map(file -> LedgerEvents.landed(
+                        file.file(),
+                        manifest.landedAt(),
+                        file.bytes(),
+                        file.sha256(),
+                        file.raw(),
+                        file.ranges().size()))
+                .toList();
+    }
+}

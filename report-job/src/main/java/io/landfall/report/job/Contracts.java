@@ -1,0 +1,15 @@
+package io.landfall.report.job;
+
+import io.landfall.contract.dataset.DatasetContract;
+import java.io.IOException;
+
+/** Finds the contract that a report follows. */
+@FunctionalInterface
+public interface Contracts {
+    /**
+     * A dataset's contract.
+     *
+     * @throws io.landfall.report.form.ReportRefusedException if there is none, or it can't be used
+     */
+    DatasetContract of(String dataset) throws IOException;
+}

@@ -1,0 +1,57 @@
+package io.landfall.report.job;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.store.ContractSet;
+import io.landfall.contract.store.ContractStore;
+import io.landfall.report.form.ReportRefusedException;
+import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The contracts that are in force when a report is made. */
+public final class ContractsInForce implements Contracts {
+    private final ContractStore store;
+
+    public ContractsInForce(ContractStore store) {
+        this.store = store;
+    }
+
+    /** The first one that names a form. */
+    public DatasetContract using(String form) throws IOException {
+        Map<String, String> inForce =
+                store.current().map(ContractSet::contracts).orElse(Map.of());
+        for (Map.Entry<String, String> one : new TreeMap<>(inForce).entrySet()) {
+            DatasetContract contract = store.contract(one.getKey(), one.getValue());
+            if (contract.report()
+                    .filter(report -> report.form().equals(form)
+                            || report.period().filter(form::equals).isPresent())
+                    .isPresent()) {
+                return contract;
+            }
+        }
+        throw new ReportRefusedException(Message.of("report.form-unused").with("form", form));
+    }
+
+    @Override
+    public DatasetContract of(String dataset) throws IOException {
+        Map<String, String> inForce =
+                store.current().map(ContractSet::contracts).orElse(Map.of());
+        String sha256 = inForce.get(dataset);
+        if (sha256 == null) {
+            Message known = inForce.isEmpty()
+                    ? Message.of("report.no-datasets")
+                    : Message.of("common.list").with("items", inForce.keySet());
+            boolean isName = dataset.matches("[a-z][a-z0-9-]{0,63}");
+            throw new ReportRefusedException(Message.of("report.unknown-dataset")
+                    .with("dataset", isName ? Message.text(dataset) : Message.of("report.that-name"))
+                    .with("known", known));
+        }
+        try {
+            return store.contract(dataset, sha256);
+        } catch (InvalidContractException e) {
+            throw new ReportRefusedException(Message.text(String.valueOf(e.getMessage())), e);
+        }
+    }
+}
