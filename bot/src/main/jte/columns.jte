@@ -2,19 +2,17 @@
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.Column
 @import io.landfall.contract.dataset.DatasetContract
+@import io.landfall.contract.edit.Attributes
 @param Texts texts
-@param DatasetContract contract
-@param String rename = ""
+@param Attributes values
+!{DatasetContract contract = values.contract();}
 <div class="wide" tabindex="0" role="region" aria-label="${texts.get("columns")}">
-  <table>
+  <table class="columns">
     <thead><tr><th scope="col">${texts.get("column")}</th><th scope="col">${texts.get("type")}</th><th scope="col">${texts.get("rules")}</th></tr></thead>
     <tbody>
       @for(Column column : contract.columns())
         <tr>
-          <td>@if(rename.isEmpty())${column.name()}@else<form data-send="${rename}">
-              <input type="hidden" name="column" value="${column.name()}">
-              <input name="name" value="${column.name()}" required pattern="[a-z][a-z0-9_]{0,63}" maxlength="64" autocomplete="off"
-                title="${texts.get("column.name")}" aria-label="${texts.get("column")}" data-submit></form>@endif@if(RuleWords.header(column).isPresent())<small><bdi>${RuleWords.header(column).get()}</bdi></small>@endif</td>
+          <td><bdi>${column.title()}</bdi><small><bdi>${RuleWords.headers(column, contract)}</bdi></small></td>
           <td>${RuleWords.type(column, texts)}@if(column.unit().isPresent()), ${column.unit().get()}@endif</td>
           <td>${String.join("; ", RuleWords.rules(column, contract, texts))}</td>
         </tr>
@@ -22,6 +20,8 @@
     </tbody>
   </table>
 </div>
-@if(!RuleWords.rules(contract.fileRules(), texts).isEmpty())
-  <p>${String.join("; ", RuleWords.rules(contract.fileRules(), texts))}</p>
-@endif
+<ul class="settings">
+  @for(String rule : RuleWords.rules(contract, texts))<li>${rule}</li>@endfor
+  @for(String setting : RuleWords.settings(values, texts))<li>${setting}</li>@endfor
+</ul>
+<p class="senders"><a class="button" href="/datasets/${contract.dataset()}/edit">${texts.get("editor.open")}</a></p>

@@ -1,19 +1,31 @@
+@import io.landfall.bot.contracts.ContractHistory.Change
 @import io.landfall.bot.contracts.MessagePages
 @import io.landfall.bot.contracts.RuleWords
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
-@import io.landfall.contract.store.ContractSet
+@import io.landfall.contract.edit.Attributes
 @import java.util.List
 @param Texts texts
 @param Person person
 @param DatasetContract contract
 @param String yaml
-@param List<ContractSet> history
+@param Attributes values
+@param List<Change> history
+@param boolean saved
 @param boolean paused
-@template.layout(texts = texts, person = person, title = contract.title(), content = @`
+@template.layout(texts = texts, person = person, title = contract.title(), assets = List.of("editor.css"), content = @`
   <p class="back"><a href="/datasets">${texts.get("datasets")}</a></p>
   <h1><bdi>${contract.title()}</bdi></h1>
+  @if(saved)
+    <form id="saved" class="message" data-send="/datasets/${contract.dataset()}/reprocess" data-then="/?dataset=${contract.dataset()}">
+      ${texts.get("editor.saved")}
+      <p class="actions">
+        <button class="main" name="withFailed" value="true">${texts.get("editor.reprocess")}</button>
+        <a class="button" href="/datasets/${contract.dataset()}">${texts.get("editor.later")}</a>
+      </p>
+    </form>
+  @endif
   <p class="${paused ? "waiting" : "stored"}"><span class="state">${texts.get(paused ? "dataset.paused" : "dataset.active")}</span>
     ${contract.dataset()} · ${texts.get("version", contract.version())} · <a href="/?dataset=${contract.dataset()}">${texts.get("files")}</a></p>
   @if(RuleWords.source(contract, texts).isPresent())
@@ -21,14 +33,21 @@
       @if(MessagePages.topic(contract).isPresent())<a class="senders" href="/datasets/${contract.dataset()}/messages">${texts.get("topic.newest")}</a>@endif</p>
   @endif
   <h2>${texts.get("columns")}</h2>
-  @template.columns(texts = texts, contract = contract)
+  @template.columns(texts = texts, values = values)
   <h2>${texts.get("history")}</h2>
-  <table>
-    @for(ContractSet set : history)
-      <tr><td><time datetime="${texts.iso(set.at())}">${texts.iso(set.at())}</time></td><td>${set.by()}</td>
-        <td>${String.join("; ", set.changes().stream().filter(change -> change.startsWith(contract.dataset())).toList())}</td></tr>
+  <ol class="history">
+    @for(Change change : history)
+      <li>
+        <div><small><time datetime="${texts.iso(change.at())}">${texts.iso(change.at())}</time> · ${change.by()}</small>
+          @for(var line : change.lines())<div><bdi>${texts.said(line)}</bdi></div>@endfor</div>
+        @if(change.before().filter(before -> !before.equals(contract.sha256())).isPresent())
+          <form class="senders" data-send="/datasets/${contract.dataset()}/revert" data-then="/datasets/${contract.dataset()}?saved=true">
+            <button name="contractSha256" value="${change.before().get()}">${texts.get(change.equals(history.get(0)) ? "editor.undo" : "editor.undo.since")}</button>
+          </form>
+        @endif
+      </li>
     @endfor
-  </table>
+  </ol>
   <details><summary>${texts.get("document")}</summary><pre>${yaml}</pre></details>
   <h2>${texts.get("actions")}</h2>
   <p class="actions">

@@ -46,6 +46,9 @@
       <button data-post="/files/${file.file().key()}/include">${texts.get("file.include")}</button>
     </p>
   @endif
+  @if(successor.isEmpty())
+    @template.editor.hints(texts = texts, file = file)
+  @endif
   @if(file.rows().read() > 0)
     <dl class="numbers">
       <div><dt>${texts.get("read")}</dt><dd>${texts.number(file.rows().read())}</dd></div>

@@ -1,13 +1,18 @@
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
+@import io.landfall.contract.edit.Attributes
+@import io.landfall.contract.event.EventData.Dataset
 @import io.landfall.contract.ledger.RejectedLine
 @import io.landfall.contract.store.ProposedContract
+@import java.util.List
 @param Texts texts
 @param Person person
 @param ProposedContract proposed
-@param DatasetContract contract
-@template.layout(texts = texts, person = person, title = contract.title(), content = @`
+@param Attributes values
+@param List<Dataset> datasets
+!{DatasetContract contract = values.contract();}
+@template.layout(texts = texts, person = person, title = contract.title(), assets = List.of("editor.css"), content = @`
   <p class="back"><a href="/datasets">${texts.get("datasets")}</a></p>
   <h1><bdi>${contract.title()}</bdi></h1>
   <p class="proposed"><span class="state">${texts.get("state.proposed")}</span>
@@ -27,6 +32,21 @@
       @endfor
     </form>
   @endif
+  <form id="accept" class="fields decide senders" data-send="/datasets/${proposed.dataset()}/accept" data-then="${proposed.source().contains("/") ? "/?dataset=" + proposed.dataset() : "/"}"
+    data-confirm="${proposed.answered() < proposed.questions().size() ? texts.get("proposal.open") : ""}">
+    <label>${texts.get("editor.title")}<input type="text" name="title" value="${contract.title()}" required maxlength="200" autocomplete="off"></label>
+    <button class="main">${texts.get("accept")}</button>
+  </form>
+  @if(!datasets.isEmpty())
+    <form id="existing" class="fields decide senders" action="/datasets/${proposed.dataset()}/match">
+      <label>${texts.get("editor.existing")}<select name="into">
+        @for(Dataset other : datasets)
+          <option value="${other.dataset()}">${other.title().isEmpty() ? other.dataset() : other.title()}</option>
+        @endfor
+      </select></label>
+      <button>${texts.get("editor.match")}</button>
+    </form>
+  @endif
   @if(!proposed.rejects().isEmpty())
     <h2>${texts.get("proposal.rejects")}</h2>
     <ul>
@@ -37,8 +57,21 @@
   @endif
   <h2>${texts.get("proposal.rows")}</h2>
   @template.table(texts = texts, sample = proposed.sample())
-  <p class="actions"><button class="main" data-post="/datasets/${proposed.dataset()}/accept" data-confirm="${proposed.answered() < proposed.questions().size() ? texts.get("proposal.open") : ""}" data-then="/?dataset=${proposed.dataset()}">${texts.get("accept")}</button></p>
   <h2>${texts.get("columns")}</h2>
-  @template.columns(texts = texts, contract = contract, rename = "/datasets/" + proposed.dataset() + "/propose")
+  @template.columns(texts = texts, values = values)
+  @if(!proposed.edits().isEmpty())
+    <p><button data-post="/datasets/${proposed.dataset()}/revert">${texts.get("editor.undo.all")}</button></p>
+  @endif
+  <details class="senders"><summary>${texts.get("editor.sql-names")}</summary>
+    <div class="fields">
+      @for(var column : contract.columns())
+        <form data-send="/datasets/${proposed.dataset()}/propose">
+          <input type="hidden" name="column" value="${column.name()}">
+          <label><bdi>${column.title()}</bdi><input name="name" value="${column.name()}" required pattern="[a-z][a-z0-9_]{0,63}" maxlength="64"
+            autocomplete="off" title="${texts.get("column.name")}" data-submit></label>
+        </form>
+      @endfor
+    </div>
+  </details>
   <details><summary>${texts.get("document")}</summary><pre>${proposed.yaml()}</pre></details>
 `)

@@ -165,7 +165,7 @@ final class Bot implements AutoCloseable {
 
         this.fileNotifier =
                 new FileNotifier(files, digests, questions, datasets, chats, messages, settings.eraseAfter());
-        this.waitingFiles = new WaitingFiles(database, files, inbox, fileNotifier);
+        this.waitingFiles = new WaitingFiles(database, files, inbox, fileNotifier, datasets);
 
         this.pages = webFeatures();
         this.takeEvents = new TakeEvents(database, lastSeen, reactions(), clock);

@@ -1,5 +1,7 @@
 package io.landfall.bot.contracts;
 
+import static io.landfall.bot.contracts.ShownContracts.dataset;
+
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
@@ -12,9 +14,7 @@ import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
-import io.landfall.contract.dataset.ContractReader;
-import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.json.Json;
+import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.store.ContractSet;
@@ -22,17 +22,14 @@ import io.landfall.contract.store.ContractStore;
 import io.landfall.contract.store.ProposedContract;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The datasets with their contracts in words, and the proposed ones with their first rows and open questions. */
 public final class DatasetPages implements WebFeature {
-    private static final Pattern DATASET = Pattern.compile("[a-z][a-z0-9-]{0,63}");
-    private static final int MOST_SETS = 50;
+
     private static final String JSON = ".json";
 
     private final Database database;
@@ -40,6 +37,7 @@ public final class DatasetPages implements WebFeature {
     private final PausedDatasets paused;
     private final LedgerFiles hdfs;
     private final ContractStore store;
+    private final ContractHistory history;
     private final WebCommands commands;
 
     /** Takes its parts. */
@@ -50,6 +48,7 @@ public final class DatasetPages implements WebFeature {
         this.paused = paused;
         this.hdfs = hdfs;
         this.store = new ContractStore(hdfs);
+        this.history = new ContractHistory(store);
         this.commands = commands;
     }
 
@@ -57,6 +56,7 @@ public final class DatasetPages implements WebFeature {
     public void addTo(JavalinDefaultRoutingApi routes) {
         routes.get("/datasets", this::list);
         routes.get("/datasets/{dataset}", this::one);
+        new EditorPages(hdfs, commands).addTo(routes);
         for (Verb verb : Verb.all(Verb.Trait.PAGE)) {
             routes.post("/datasets/{dataset}/" + verb.word(), context -> {
                 Request request = verb.with(Argument.DATASET, dataset(context));
@@ -79,14 +79,6 @@ public final class DatasetPages implements WebFeature {
         });
     }
 
-    private static String dataset(Context context) {
-        String dataset = context.pathParam("dataset");
-        if (!DATASET.matcher(dataset).matches()) {
-            throw new NotFoundResponse(dataset);
-        }
-        return dataset;
-    }
-
     private boolean isPaused(String dataset) {
         return database.inTransaction(paused::all).stream()
                 .anyMatch(each -> each.dataset().equals(dataset));
@@ -106,12 +98,18 @@ public final class DatasetPages implements WebFeature {
 
     private void one(Context context) throws IOException {
         String dataset = dataset(context);
-        Optional<ProposedContract> proposed =
-                hdfs.read(Layout.draft(dataset)).map(json -> Json.read(json, ProposedContract.class));
+        Optional<ProposedContract> proposed = new ShownContracts(hdfs).proposal(dataset);
         if (proposed.isPresent()) {
-            byte[] yaml = proposed.get().yaml().getBytes(StandardCharsets.UTF_8);
-            DatasetContract contract = ContractReader.read(dataset + ContractReader.SUFFIX, yaml);
-            Pages.show(context, "proposal", Map.of("proposed", proposed.get(), "contract", contract));
+            Pages.show(
+                    context,
+                    "proposal",
+                    Map.of(
+                            "proposed",
+                            proposed.get(),
+                            "values",
+                            new Attributes(proposed.get().document()),
+                            "datasets",
+                            datasets.all()));
             return;
         }
         ContractSet now = store.current().orElseThrow(() -> new NotFoundResponse(dataset));
@@ -129,26 +127,12 @@ public final class DatasetPages implements WebFeature {
                         "yaml",
                         new String(yaml, StandardCharsets.UTF_8),
                         "history",
-                        history(dataset, now),
+                        history.of(dataset, now),
+                        "values",
+                        new Attributes(yaml),
+                        "saved",
+                        context.queryParam("saved") != null,
                         "paused",
                         isPaused(dataset)));
-    }
-
-    /** The newest sets that changed a dataset's contract, the newest first. */
-    private List<ContractSet> history(String dataset, ContractSet now) throws IOException {
-        List<ContractSet> changes = new ArrayList<>();
-        ContractSet next = now;
-        for (int number = now.number() - 1; number >= 0 && number >= now.number() - MOST_SETS; number--) {
-            Optional<ContractSet> before = number == 0 ? Optional.empty() : Optional.of(store.set(number));
-            Optional<String> old = before.map(set -> set.contracts().get(dataset));
-            if (!old.equals(Optional.ofNullable(next.contracts().get(dataset)))) {
-                changes.add(next);
-            }
-            if (before.isEmpty()) {
-                break;
-            }
-            next = before.get();
-        }
-        return changes;
     }
 }

@@ -5,6 +5,10 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.Attributes;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.edit.EditWords;
 import io.landfall.contract.source.ApiSource;
 import io.landfall.contract.source.TopicSource;
 import java.math.BigDecimal;
@@ -15,6 +19,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The rules of a contract in words. */
 public final class RuleWords {
@@ -24,23 +30,7 @@ public final class RuleWords {
 
     /** The type of a column. */
     public static String type(Column column, Texts texts) {
-        ColumnType type = column.type();
-        if (type instanceof ColumnType.Date date) {
-            return texts.get("type.date", date.format());
-        }
-        if (type instanceof ColumnType.Timestamp moment) {
-            return texts.get("type.timestamp", moment.format());
-        }
-        if (type instanceof ColumnType.Time time) {
-            return texts.get("type.time", time.format());
-        }
-        if (type instanceof ColumnType.Text) {
-            return texts.get("type.text");
-        }
-        if (type instanceof ColumnType.Bool) {
-            return texts.get("type.boolean");
-        }
-        return texts.get(type instanceof ColumnType.Int64 ? "type.integer" : "type.number");
+        return texts.said(EditWords.choice(Edit.typeOf(column)));
     }
 
     /** What a column's values must be. */
@@ -52,8 +42,8 @@ public final class RuleWords {
         if (column.required()) {
             rules.add(texts.get("must.required"));
         }
-        column.minimum().ifPresent(least -> rules.add(texts.get("must.minimum", value(column, least))));
-        column.maximum().ifPresent(most -> rules.add(texts.get("must.maximum", value(column, most))));
+        column.minimum().ifPresent(least -> rules.add(texts.get("must.minimum", texts.value(value(column, least)))));
+        column.maximum().ifPresent(most -> rules.add(texts.get("must.maximum", texts.value(value(column, most)))));
         column.minimumFrom().ifPresent(key -> rules.add(texts.get("must.minimum", key)));
         if (column.isLimitedByArrival()) {
             rules.add(texts.get("must.arrival"));
@@ -70,9 +60,12 @@ public final class RuleWords {
     }
 
     /** What a file must be as a whole. */
-    public static List<String> rules(FileRules file, Texts texts) {
+    public static List<String> rules(DatasetContract contract, Texts texts) {
+        FileRules file = contract.fileRules();
         List<String> rules = new ArrayList<>();
-        file.keys().forEach(key -> rules.add(texts.get("must.unique", String.join(", ", key))));
+        file.keys()
+                .forEach(key -> rules.add(texts.get(
+                        "must.unique", key.stream().map(contract::titleOf).collect(Collectors.joining(", ")))));
         if (file.minRows() > 0) {
             rules.add(texts.get("must.rows", file.minRows()));
         }
@@ -108,10 +101,21 @@ public final class RuleWords {
         return limit.toPlainString();
     }
 
-    /** A column's name in files, if it is another one. */
-    public static Optional<String> header(Column column) {
-        return column.source().equals(column.name()) || column.source().isEmpty()
-                ? Optional.empty()
-                : Optional.of(column.source());
+    /** The headers of a column in files, other than its title. */
+    public static String headers(Column column, DatasetContract contract) {
+        return Stream.concat(Stream.of(column.source()), contract.reading().aliasesOf(column).stream())
+                .filter(header -> !header.equals(column.title()))
+                .collect(Collectors.joining(" · "));
+    }
+
+    /** The attributes of the dataset as a whole that have a value. */
+    public static List<String> settings(Attributes values, Texts texts) {
+        return Stream.of(Attribute.values())
+                .filter(attribute -> attribute.compareTo(Attribute.KEY) > 0)
+                .map(values::of)
+                .filter(value -> !value.isUnset())
+                .map(value ->
+                        texts.said(EditWords.label(value.set())) + ": " + texts.said(EditWords.value(value, values)))
+                .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.landfall.bot.file;
 
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.upload.InboxFolder;
 import io.landfall.contract.event.EventData.FileArrived;
 import io.landfall.contract.layout.CompanionNames;
@@ -18,9 +19,12 @@ public final class WaitingFiles {
     private final FileStates files;
     private final InboxFolder inbox;
     private final FileNotifier notifier;
+    private final Datasets datasets;
 
     /** Takes its parts. */
-    public WaitingFiles(Database database, FileStates files, InboxFolder inbox, FileNotifier notifier) {
+    public WaitingFiles(
+            Database database, FileStates files, InboxFolder inbox, FileNotifier notifier, Datasets datasets) {
+        this.datasets = datasets;
         this.database = database;
         this.files = files;
         this.inbox = inbox;
@@ -76,7 +80,9 @@ public final class WaitingFiles {
         }
         // Until its contract is accepted, a file is not in the folder of its dataset, but where its sender put it.
         return inbox.lacks(file.dataset() + "/" + file.name())
-                && (!state.needsContract() || inbox.lacksInEveryFolder(file.name()));
+                && (!state.needsContract()
+                        || inbox.lacksInEveryFolder(
+                                file.name(), folder -> datasets.named(folder).isPresent()));
     }
 
     private void change(Transaction transaction, FileState checked, Optional<WaitEnd> end) {

@@ -10,6 +10,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -48,14 +49,15 @@ public final class InboxFolder {
         }
     }
 
-    /** Whether the inbox and each of its folders lack a path. */
-    public boolean lacksInEveryFolder(String path) {
+    /** Whether the inbox and each folder that is of no dataset lack a path. */
+    public boolean lacksInEveryFolder(String path, Predicate<String> isOfDataset) {
         if (!isMounted() || !lacks(path)) {
             return false;
         }
         try (Stream<Path> entries = Files.list(inbox)) {
             return entries.filter(Files::isDirectory)
                     .filter(Files::isReadable)
+                    .filter(folder -> !isOfDataset.test(String.valueOf(folder.getFileName())))
                     .allMatch(folder -> lacks(folder.getFileName() + "/" + path));
         } catch (IOException e) {
             throw new UncheckedIOException("can't list the inbox " + inbox, e);

@@ -161,14 +161,14 @@ function request(address, options) {
 }
 
 /** Sends a command and shows its result, however late that is. Returns whether it was done. */
-async function command(address, body) {
+async function command(address, body, show = tell) {
   let answer = await request(address, { method: "POST", body });
   while (answer.headers.has("Location")) {
-    tell(await answer.text());
+    show(await answer.text());
     await new Promise((resume) => setTimeout(resume, 1000));
     answer = await request(answer.headers.get("Location"));
   }
-  tell(await answer.text(), !answer.ok);
+  show(await answer.text(), !answer.ok);
   return answer.ok;
 }
 
@@ -208,6 +208,9 @@ document.addEventListener("submit", async (event) => {
     return;
   }
   event.preventDefault();
+  if (form.getAttribute("data-confirm") && !confirm(form.getAttribute("data-confirm"))) {
+    return;
+  }
   const body = new URLSearchParams(new FormData(form, event.submitter));
   const controls = [...form.elements].filter((control) => !control.disabled);
   controls.forEach((control) => { control.disabled = true; });

@@ -44,6 +44,11 @@ public record Argument<T>(String key, Message meaning, String form, Function<Str
     public static final Argument<Boolean> ALL_FILES = flag("allFiles");
     public static final Argument<String> RENAME =
             text("rename", Message.of("argument.rename"), "[a-z][a-z0-9_]{0,63}=[a-z][a-z0-9_]{0,63}");
+    public static final Argument<String> CHANGES = text("changes", Message.of("argument.changes"), ANY);
+    public static final Argument<String> TITLE = text("title", Message.of("argument.title"), ".{1,200}");
+    public static final Argument<String> PROPOSAL = text("proposal", Message.of("argument.dataset"), ANY);
+    public static final Argument<Boolean> LEAVE_OUT = flag("leaveOut");
+    public static final Argument<Boolean> WITH_FAILED = flag("withFailed");
     public static final Argument<String> LIST = text("list", Message.of("argument.list"), ID);
     public static final Argument<String> REASON = text("reason", Message.of("argument.reason"), ANY);
     public static final Argument<Boolean> DRY_RUN = flag("dryRun");

@@ -3,6 +3,7 @@ package io.landfall.contract.command;
 import static io.landfall.contract.command.Argument.ALL_FILES;
 import static io.landfall.contract.command.Argument.ANSWERS;
 import static io.landfall.contract.command.Argument.ASK;
+import static io.landfall.contract.command.Argument.CHANGES;
 import static io.landfall.contract.command.Argument.CHOICE;
 import static io.landfall.contract.command.Argument.CONTRACT;
 import static io.landfall.contract.command.Argument.DATASET;
@@ -12,11 +13,13 @@ import static io.landfall.contract.command.Argument.FILE_ID;
 import static io.landfall.contract.command.Argument.FROM;
 import static io.landfall.contract.command.Argument.LANGUAGE;
 import static io.landfall.contract.command.Argument.LASTING;
+import static io.landfall.contract.command.Argument.LEAVE_OUT;
 import static io.landfall.contract.command.Argument.LIST;
 import static io.landfall.contract.command.Argument.NAME;
 import static io.landfall.contract.command.Argument.OLDER;
 import static io.landfall.contract.command.Argument.OLDER_CONTRACTS;
 import static io.landfall.contract.command.Argument.PARALLELISM;
+import static io.landfall.contract.command.Argument.PROPOSAL;
 import static io.landfall.contract.command.Argument.QUESTION;
 import static io.landfall.contract.command.Argument.REASON;
 import static io.landfall.contract.command.Argument.RELEASE;
@@ -24,8 +27,10 @@ import static io.landfall.contract.command.Argument.RENAME;
 import static io.landfall.contract.command.Argument.REVISED;
 import static io.landfall.contract.command.Argument.REVISION;
 import static io.landfall.contract.command.Argument.SAVEPOINT_PATH;
+import static io.landfall.contract.command.Argument.TITLE;
 import static io.landfall.contract.command.Argument.TO;
 import static io.landfall.contract.command.Argument.WITHOUT_CORRECTIONS;
+import static io.landfall.contract.command.Argument.WITH_FAILED;
 import static io.landfall.contract.command.Argument.WORKBOOK;
 import static io.landfall.contract.command.Role.ADMIN;
 import static io.landfall.contract.command.Role.SENDER;
@@ -50,9 +55,22 @@ import java.util.stream.Stream;
 /** All commands. Each has the part that executes it, the least role that may give it, its text, and its required and optional arguments. */
 @SuppressWarnings("ImmutableEnumChecker") // messages and these collections are immutable
 public enum Verb {
-    ACCEPT(JOB, SENDER, Message.of("verb.accept"), List.of(DATASET), List.of(ANSWERS, ASK), TERMINAL, CHAT, PAGE),
+    ACCEPT(
+            JOB,
+            SENDER,
+            Message.of("verb.accept"),
+            List.of(DATASET),
+            List.of(ANSWERS, ASK, TITLE),
+            TERMINAL,
+            CHAT,
+            PAGE),
     PROPOSE(JOB, SENDER, Message.of("verb.propose"), List.of(DATASET), List.of(ANSWERS, RENAME)),
-    TRY(JOB, SENDER, Message.of("verb.try"), List.of(DATASET), List.of(), PAGE, UNRECORDED),
+    TRY(JOB, SENDER, Message.of("verb.try"), List.of(DATASET), List.of(CHANGES), PAGE, UNRECORDED),
+    EDIT(JOB, SENDER, Message.of("verb.edit"), List.of(DATASET, CHANGES), List.of(CONTRACT), PAGE),
+    REVERT(JOB, SENDER, Message.of("verb.revert"), List.of(DATASET), List.of(CONTRACT), PAGE),
+    EXTEND(JOB, SENDER, Message.of("verb.extend"), List.of(DATASET, FILE_ID), List.of(LEAVE_OUT), PAGE),
+    MATCH(JOB, SENDER, Message.of("verb.match"), List.of(DATASET, PROPOSAL), List.of(), UNRECORDED),
+    JOIN(JOB, SENDER, Message.of("verb.join"), List.of(DATASET), List.of(PROPOSAL, NAME, CHANGES), PAGE),
     CHECK(JOB, ADMIN, Message.of("verb.check"), List.of(DATASET, LIST), List.of(), UNRECORDED),
     ANSWER(
             JOB,
@@ -68,7 +86,7 @@ public enum Verb {
             SENDER,
             Message.of("verb.reprocess"),
             List.of(DATASET),
-            List.of(FILE_ID, FROM, TO, CONTRACT, OLDER_CONTRACTS, WITHOUT_CORRECTIONS),
+            List.of(FILE_ID, FROM, TO, CONTRACT, OLDER_CONTRACTS, WITHOUT_CORRECTIONS, WITH_FAILED),
             TERMINAL,
             CHAT,
             PAGE),

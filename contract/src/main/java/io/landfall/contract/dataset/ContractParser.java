@@ -28,6 +28,7 @@ final class ContractParser {
                     Set.of(ReadingRulesParser.READING, ReadingRulesParser.OPEN, ReadingRulesParser.UNPIVOT),
                     Set.of(SendersParser.SENDERS, OverviewColumns.PROPERTY),
                     ArrivalRulesParser.PROPERTIES,
+                    Set.of(ReadingRulesParser.IGNORED_COLUMNS, ReadingRulesParser.INBOX_NAMES),
                     FileRulesParser.PROPERTIES)
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());

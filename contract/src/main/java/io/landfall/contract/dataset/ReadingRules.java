@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param percents scales, by the name of the column ({@code landfall.percent})
  * @param fromSheet the columns whose value is in the name of the sheet ({@code landfall.fromSheet})
  * @param unpivot how a cross table becomes rows ({@code landfall.unpivot})
+ * @param ignoredColumns headers that are left out without a remark ({@code landfall.ignoredColumns})
+ * @param inboxNames names by which files outside of all datasets come here ({@code landfall.inboxNames})
  */
 public record ReadingRules(
         Mode mode,
@@ -21,14 +23,18 @@ public record ReadingRules(
         Map<String, List<String>> nullWords,
         Map<String, Percent> percents,
         List<String> fromSheet,
-        Optional<Unpivot> unpivot) {
+        Optional<Unpivot> unpivot,
+        List<String> ignoredColumns,
+        List<String> inboxNames) {
     /** Only what is declared. */
-    public static final ReadingRules STRICT =
-            new ReadingRules(Mode.STRICT, List.of(), Map.of(), Map.of(), Map.of(), List.of(), Optional.empty());
+    public static final ReadingRules STRICT = new ReadingRules(
+            Mode.STRICT, List.of(), Map.of(), Map.of(), Map.of(), List.of(), Optional.empty(), List.of(), List.of());
 
     /** Copies the collections. */
     public ReadingRules {
         open = List.copyOf(open);
+        ignoredColumns = List.copyOf(ignoredColumns);
+        inboxNames = List.copyOf(inboxNames);
         aliases = Map.copyOf(aliases);
         nullWords = Map.copyOf(nullWords);
         percents = Map.copyOf(percents);

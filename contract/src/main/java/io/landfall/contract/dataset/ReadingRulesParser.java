@@ -18,11 +18,15 @@ final class ReadingRulesParser {
     static final String PERCENT = "landfall.percent";
     static final String FROM_SHEET = "landfall.fromSheet";
     static final String UNPIVOT = "landfall.unpivot";
+    static final String IGNORED_COLUMNS = "landfall.ignoredColumns";
+    static final String INBOX_NAMES = "landfall.inboxNames";
 
     private final ContractDocument document;
     private final ContractProblems problems;
     private final Mode mode;
     private final List<String> open;
+    private final List<String> ignored;
+    private final List<String> inboxNames;
     private final Map<String, List<String>> aliases = new HashMap<>();
     private final Map<String, List<String>> nullWords = new HashMap<>();
     private final Map<String, Percent> percents = new HashMap<>();
@@ -38,6 +42,8 @@ final class ReadingRulesParser {
         this.problems = problems;
         this.mode = document.choice(properties.value(READING), isFeed ? Mode.STRICT : Mode.COMPATIBLE);
         this.open = texts(properties.value(OPEN));
+        this.ignored = texts(properties.value(IGNORED_COLUMNS));
+        this.inboxNames = texts(properties.value(INBOX_NAMES));
     }
 
     /** Parses the properties of a column. */
@@ -102,7 +108,7 @@ final class ReadingRulesParser {
     }
 
     ReadingRules rules() {
-        return new ReadingRules(mode, open, aliases, nullWords, percents, fromSheet, unpivot);
+        return new ReadingRules(mode, open, aliases, nullWords, percents, fromSheet, unpivot, ignored, inboxNames);
     }
 
     private List<String> texts(JsonPointer place) {

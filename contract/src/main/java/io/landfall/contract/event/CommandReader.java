@@ -3,6 +3,7 @@ package io.landfall.contract.event;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.cloudevents.CloudEvent;
+import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.Command;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 public final class CommandReader {
     private static final int LONGEST_ID = 200;
     private static final int LONGEST_VALUE = 1_000;
+    private static final int MAX_CHANGES_LENGTH = 100_000;
     private static final int LONGEST_SHOWN = 100;
 
     /** The part that replies to commands with an unknown verb. */
@@ -107,10 +109,11 @@ public final class CommandReader {
         }
         for (Map.Entry<String, JsonNode> each : written.properties()) {
             String value = each.getValue().asText().strip();
-            if (!each.getValue().isTextual() || value.length() > LONGEST_VALUE) {
+            int max = each.getKey().equals(Argument.CHANGES.key()) ? MAX_CHANGES_LENGTH : LONGEST_VALUE;
+            if (!each.getValue().isTextual() || value.length() > max) {
                 return Optional.of(Message.of("argument.no-text")
                         .with("name", shown(each.getKey()))
-                        .with("max", LONGEST_VALUE)
+                        .with("max", max)
                         .with("value", shown(each.getValue().toString())));
             }
             if (!value.isEmpty()) {

@@ -221,6 +221,11 @@ public final class Layout {
         return SHOWN + "/" + file.dataset() + "/" + file.key() + "-sample.json";
     }
 
+    /** How the columns of a proposal fit those of a dataset, by the SHA-256 of both contracts. */
+    public static String matches(String dataset, String contract, String proposal) {
+        return SHOWN + "/" + dataset + "/" + contract + "-" + proposal + "-matches.json";
+    }
+
     /** From when on the rows of a dataset are kept. */
     public static String keptRows(String dataset) {
         return "control/kept/" + dataset + ".json";

@@ -62,9 +62,13 @@ public final class Ledger {
         return newestWith(dataset, "\"answers\"", entry -> !entry.allAnswers().isEmpty());
     }
 
-    /** Parses only lines with a text, since a dataset may have more entries than fit into memory. */
-    private List<LedgerEntry> newestWith(String dataset, String text, Predicate<LedgerEntry> wanted)
-            throws IOException {
+    /** The newest entries of the files of a dataset that failed or wait, by name. */
+    public List<LedgerEntry> failed(String dataset) throws IOException {
+        return newestWith(dataset, "\"failure\"", entry -> entry.status() == Status.FAILED);
+    }
+
+    /** The newest entries that are wanted, by name. Parses only lines with a text, since a dataset may have more entries than fit into memory. */
+    public List<LedgerEntry> newestWith(String dataset, String text, Predicate<LedgerEntry> wanted) throws IOException {
         List<LedgerEntry> found = new ArrayList<>(ofMany(dataset, text));
         Map<String, NavigableSet<Integer>> alone = generations(dataset, "");
         found.removeIf(entry -> alone.containsKey(entry.file().fileId()));

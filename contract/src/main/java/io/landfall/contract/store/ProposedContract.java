@@ -2,12 +2,17 @@ package io.landfall.contract.store;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.edit.Edit;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A contract that Landfall proposes for files that no dataset takes. It lies on HDFS until somebody accepts it.
@@ -24,6 +29,7 @@ import java.util.Map;
  * @param files paths below the inbox of files that move into the dataset's folder when the contract is accepted; external
  *     text
  * @param answered how many of the questions someone has answered; the others are open
+ * @param edits what people changed, a list for each time; applied again to each new draft
  */
 public record ProposedContract(
         String dataset,
@@ -36,13 +42,15 @@ public record ProposedContract(
         List<Question> questions,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> names,
         List<String> files,
-        int answered) {
+        int answered,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<List<Edit>> edits) {
     /** Copies the lists. */
     public ProposedContract {
         rejects = List.copyOf(rejects);
         questions = List.copyOf(questions);
         names = Map.copyOf(names);
         files = List.copyOf(files);
+        edits = edits.stream().map(List::copyOf).toList();
     }
 
     /** A proposal whose questions are all open. */
@@ -57,7 +65,7 @@ public record ProposedContract(
             List<Question> questions,
             Map<String, String> names,
             List<String> files) {
-        this(dataset, yaml, source, rows, passing, sample, rejects, questions, names, files, 0);
+        this(dataset, yaml, source, rows, passing, sample, rejects, questions, names, files, 0, List.of());
     }
 
     /** The same proposal, of which the first questions are answered. */
@@ -73,7 +81,29 @@ public record ProposedContract(
                 questions,
                 names,
                 files,
-                Math.min(count, questions.size()));
+                Math.min(count, questions.size()),
+                edits);
+    }
+
+    /** The same proposal with other edits, which its document has once it is drafted again. */
+    public ProposedContract withEdits(List<List<Edit>> all) {
+        return new ProposedContract(
+                dataset, yaml, source, rows, passing, sample, rejects, questions, names, files, answered, all);
+    }
+
+    /** The same with further edits. */
+    public ProposedContract withEdit(List<Edit> further) {
+        return withEdits(Stream.concat(edits.stream(), Stream.of(further)).toList());
+    }
+
+    /** The contract's document. */
+    public byte[] document() {
+        return yaml.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The contract, read from its document. */
+    public DatasetContract contract() {
+        return ContractReader.read(dataset + ContractReader.SUFFIX, document());
     }
 
     /** The places of the answers that someone gave. */
@@ -117,6 +147,6 @@ public record ProposedContract(
         List<String> more = new ArrayList<>(files);
         more.add(path);
         return new ProposedContract(
-                dataset, yaml, source, rows, passing, sample, rejects, questions, names, more, answered);
+                dataset, yaml, source, rows, passing, sample, rejects, questions, names, more, answered, edits);
     }
 }

@@ -1,7 +1,9 @@
 package io.landfall.engine.draft;
 
+import io.landfall.contract.dataset.Column;
 import java.text.Normalizer;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +35,13 @@ public final class CleanNames {
 
     private final Set<String> taken = new HashSet<>();
 
+    /** For further columns of a contract. */
+    public static CleanNames beside(List<Column> columns) {
+        CleanNames names = new CleanNames();
+        columns.forEach(column -> names.taken.add(column.name()));
+        return names;
+    }
+
     /**
      * A header, split into the name and the unit of measure in brackets or after a comma behind it.
      *
@@ -49,7 +58,7 @@ public final class CleanNames {
     }
 
     /** A column's name that no earlier column has: {@code [a-z][a-z0-9_]*}. */
-    String column(String header, int position) {
+    public String column(String header, int position) {
         String clean = latin(Heading.of(header).name(), "_");
         if (clean.isEmpty()) {
             clean = "column_" + position;

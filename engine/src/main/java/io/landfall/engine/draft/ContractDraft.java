@@ -147,7 +147,8 @@ public record ContractDraft(String yaml, DatasetContract contract, List<Contract
         return best;
     }
 
-    private static ContractDraft tried(String yaml, List<SourceFile> files) throws IOException {
+    /** A draft with this document, which people may have edited. */
+    public static ContractDraft tried(String yaml, List<SourceFile> files) throws IOException {
         DatasetContract contract = read(yaml);
         List<ContractTrial> trials = new ArrayList<>();
         Map<String, Message> waiting = new LinkedHashMap<>();

@@ -1,6 +1,8 @@
 package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.value.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +21,7 @@ import java.util.regex.Pattern;
 public record FileKind(String stem, String extension, String packing, boolean nested) {
     private static final Pattern NAME = Pattern.compile("(.+?)(?:\\.([^.]+?))?(\\.(?i:gz|zst|bz2|zip))?");
 
+    private static final Pattern WORD = Pattern.compile("(?<=[-_ .(])(\\p{L}+|\\d)|\\d{4}");
     private static final List<String> TABLES =
             List.of("csv", "xlsx", "xlsm", "xls", "ods", "html", "htm", "xml", "dbf");
 
@@ -38,6 +41,24 @@ public record FileKind(String stem, String extension, String packing, boolean ne
     /** A file name without its extensions. */
     public static String stem(String fileName) {
         return of(fileName).stem();
+    }
+
+    /**
+     * What a file outside of all datasets has in common with later ones from the same source: its top folder, or else its name up to the
+     * first number or month. Empty if the name has nothing else.
+     */
+    public static String family(String path) {
+        if (path.contains("/")) {
+            return HeaderKey.tidy(path.substring(0, path.indexOf('/')));
+        }
+        String name = " " + stem(path).replaceFirst("^[-_ .\\d]+", "");
+        int end = WORD.matcher(name)
+                .results()
+                .filter(word -> Character.isDigit(word.group().charAt(0)) || Vocabulary.month(word.group()) > 0)
+                .mapToInt(word -> word.start())
+                .findFirst()
+                .orElse(name.length());
+        return HeaderKey.tidy(name.substring(0, end).replaceFirst("[-_ .(]+$", ""));
     }
 
     /** The globs that take such files, and the same table in any format that offices write. */

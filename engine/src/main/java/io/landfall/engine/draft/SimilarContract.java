@@ -3,6 +3,7 @@ package io.landfall.engine.draft;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.NearestName;
+import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.util.ArrayList;
@@ -40,7 +41,9 @@ public record SimilarContract(String dataset, List<Message> differences) {
             Set<String> declared = sources(contract);
             long common = found.stream().filter(declared::contains).count();
             double share = common / (double) Math.max(found.size(), declared.size());
-            if (share >= most && contract.format() == draft.format()) {
+            if (share >= most
+                    && (contract.format() == draft.format()
+                            || contract.reading().mode() == ReadingRules.Mode.ASK)) {
                 most = share;
                 similar = contract;
             }

@@ -3,7 +3,6 @@ package io.landfall.engine.trial;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.text.UntrustedText;
@@ -14,6 +13,7 @@ import io.landfall.engine.inspection.LocalInspection;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.validation.RejectedRow;
 import io.landfall.format.source.UnreadableFileException;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -72,7 +72,48 @@ public final class ContractEffects {
             }
         }
         lines.addAll(summary());
+        for (LedgerEntry entry : hdfs.ledger().failed(contract.dataset()).stream()
+                .filter(entry -> entry.raw().isPresent()
+                        && entry.bytes() <= longest
+                        && !entry.contractSha256().equals(contract.sha256()))
+                .sorted(Comparator.comparing(ContractEffects::arrivedAt).reversed())
+                .limit(most)
+                .toList()) {
+            lines.add(retried(contract, entry));
+        }
         return Message.of("common.lines").with("lines", lines);
+    }
+
+    /** What would become of a file that failed or waits. */
+    private Message retried(DatasetContract contract, LedgerEntry entry) throws IOException {
+        SourceFile file = source(entry);
+        String name = UntrustedText.line(file.name(), LONGEST_REASON);
+        try {
+            ContractTrial trial = ContractTrial.of(
+                    contract,
+                    file,
+                    new InspectContent(contract, Long.MAX_VALUE, entry.allAnswers()).inspect(file.original()),
+                    0);
+            return Message.of("try.readable")
+                    .with("file", name)
+                    .with("passing", trial.rows() - trial.rejected())
+                    .with("rows", trial.rows());
+        } catch (UnreadableFileException e) {
+            return Message.of("try.refused")
+                    .with("file", name)
+                    .with("reason", e.coded().shortened());
+        } catch (FileNotFoundException e) {
+            return Message.of("reprocess.no-copy").with("file", name);
+        }
+    }
+
+    private SourceFile source(LedgerEntry entry) throws IOException {
+        return new SourceFile(
+                entry.file().name(),
+                hdfs.original(entry.raw().orElseThrow(), entry.bytes()),
+                arrivedAt(entry),
+                entry.parameters(),
+                hdfs.root());
     }
 
     private static Instant arrivedAt(LedgerEntry entry) {
@@ -81,13 +122,7 @@ public final class ContractEffects {
 
     private void compare(DatasetContract contract, LedgerEntry entry) throws IOException {
         DatasetContract before = contracts.of(contract.dataset(), entry.contractSha256());
-        RawCopy raw = entry.raw().orElseThrow();
-        SourceFile file = new SourceFile(
-                entry.file().name(),
-                hdfs.original(raw, entry.bytes()),
-                arrivedAt(entry),
-                entry.parameters(),
-                hdfs.root());
+        SourceFile file = source(entry);
         List<String> names = before.columns().stream().map(Column::name).toList();
         List<String> common = contract.columns().stream()
                 .map(Column::name)

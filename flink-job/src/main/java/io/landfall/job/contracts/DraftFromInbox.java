@@ -1,6 +1,8 @@
 package io.landfall.job.contracts;
 
 import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.edit.ContractEditor;
+import io.landfall.contract.edit.Edits;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.draft.ChosenAnswers;
 import io.landfall.engine.draft.ContractDraft;
@@ -9,6 +11,7 @@ import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.trial.LocalFile;
 import io.landfall.job.arrival.FileNameCodec;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -31,16 +34,16 @@ public final class DraftFromInbox {
      * @throws IOException if it can't be read, or not as any supported format
      */
     ContractDraft draft(String dataset, String path, Instant arrivedAt, Questions questions) throws IOException {
-        return ContractDraft.of(
-                List.of(new SourceFile(
-                        path.substring(path.indexOf('/') + 1),
-                        new LocalFile(FileNameCodec.path(inbox, path)),
-                        arrivedAt,
-                        Map.of(),
-                        "")),
-                dataset,
-                CsvDialect.FIND_CHARSET,
-                questions);
+        return ContractDraft.of(source(path, arrivedAt), dataset, CsvDialect.FIND_CHARSET, questions);
+    }
+
+    private List<SourceFile> source(String path, Instant arrivedAt) {
+        return List.of(new SourceFile(
+                path.substring(path.indexOf('/') + 1),
+                new LocalFile(FileNameCodec.path(inbox, path)),
+                arrivedAt,
+                Map.of(),
+                ""));
     }
 
     /**
@@ -53,6 +56,13 @@ public final class DraftFromInbox {
             ProposedContract before, List<Integer> answers, Map<String, String> names, Instant now) throws IOException {
         ChosenAnswers questions = new ChosenAnswers(answers, names);
         ContractDraft draft = draft(before.dataset(), before.source(), now, questions);
-        return draft.proposed(before.source(), questions.asked(), names, before.files());
+        if (!before.edits().isEmpty()) {
+            ContractEditor editor = new ContractEditor(draft.yaml().getBytes(StandardCharsets.UTF_8));
+            before.edits().forEach(edits -> Edits.apply(edits, editor));
+            draft = ContractDraft.tried(
+                    new String(editor.document(), StandardCharsets.UTF_8), source(before.source(), now));
+        }
+        return draft.proposed(before.source(), questions.asked(), names, before.files())
+                .withEdits(before.edits());
     }
 }

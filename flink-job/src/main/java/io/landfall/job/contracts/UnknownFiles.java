@@ -20,6 +20,7 @@ import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.arrival.FileNameCodec;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.LostFile;
+import io.landfall.job.landing.copy.MoveIntoFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,6 +80,13 @@ final class UnknownFiles {
                             .with("file", file.name().substring(slash + 1))));
         }
         String dataset = CleanNames.dataset(slash < 0 ? FileKind.stem(file.name()) : folder);
+        List<DatasetContract> owners = inForce.values().stream()
+                .filter(contract -> contract.reading().inboxNames().stream()
+                        .anyMatch(FileKind.family(file.name())::equalsIgnoreCase))
+                .toList();
+        if (owners.size() == 1) {
+            return move(file, dataset, owners.get(0).dataset());
+        }
         if (inForce.containsKey(dataset)) {
             boolean isMoved =
                     hdfs.exists(Layout.draft(dataset)) || !Files.exists(FileNameCodec.path(inbox, file.name()));
@@ -93,6 +101,26 @@ final class UnknownFiles {
             return Optional.empty();
         }
         return Optional.of(propose(file, folder, dataset, inForce));
+    }
+
+    /** Moves a file into the dataset that takes such names, and discards what was proposed from it. If that fails, it waits. */
+    private Optional<StageEvent> move(UnknownFile file, String proposal, String dataset) throws IOException {
+        MoveIntoFolder folders = new MoveIntoFolder(inbox.toString());
+        try {
+            folders.move(dataset, List.of(file.name()));
+        } catch (IOException e) {
+            LOG.warn("can't move {} into {}", file.name(), dataset, e);
+        }
+        if (folders.has(file.name())) {
+            return Optional.of(
+                    waiting(file, Layout.NO_DATASET, Message.of("wait.folder").with("dataset", dataset)));
+        }
+        if (LostFile.read(hdfs, Layout.draft(proposal), ProposedContract.class)
+                .filter(draft -> draft.source().equals(file.name()))
+                .isPresent()) {
+            hdfs.delete(Layout.draft(proposal));
+        }
+        return Optional.empty();
     }
 
     private StageEvent propose(UnknownFile file, String folder, String dataset, Map<String, DatasetContract> inForce)

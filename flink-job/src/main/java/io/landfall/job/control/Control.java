@@ -1,6 +1,7 @@
 package io.landfall.job.control;
 
 import io.landfall.contract.command.Verb;
+import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
@@ -13,7 +14,12 @@ import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.control.contracts.AcceptContract;
 import io.landfall.job.control.contracts.CheckContract;
+import io.landfall.job.control.contracts.EditContract;
+import io.landfall.job.control.contracts.ExtendContract;
+import io.landfall.job.control.contracts.JoinDataset;
+import io.landfall.job.control.contracts.MatchColumns;
 import io.landfall.job.control.contracts.ProposeAgain;
+import io.landfall.job.control.contracts.RevertContract;
 import io.landfall.job.control.contracts.TryContract;
 import io.landfall.job.control.files.FailFile;
 import io.landfall.job.control.files.LandCollected;
@@ -93,7 +99,12 @@ final class Control {
                     case RESUME -> new ResumeDataset(hdfs);
                     case FAIL -> new FailFile(contracts, hdfs, clock);
                     case CHECK -> new CheckContract(hdfs);
-                    case TRY -> new TryContract(contracts, hdfs);
+                    case TRY -> new TryContract(contracts, hdfs, settings.inbox(), clock);
+                    case EDIT -> new EditContract(contracts, hdfs, settings.inbox(), clock);
+                    case REVERT -> new RevertContract(contracts, hdfs, settings.inbox(), clock);
+                    case EXTEND -> new ExtendContract(contracts, hdfs, each, clock);
+                    case MATCH -> new MatchColumns(contracts, hdfs);
+                    case JOIN -> new JoinDataset(contracts, hdfs, settings.inbox(), clock);
                     case VERIFY -> new VerifyFiles(contracts, hdfs, new Proof(hdfs, new PartRows(hdfs)), clock);
                     case JANITOR ->
                         new CleanUp(new Janitor(hdfs, contracts, settings.eraseAfter(), clock), settings.janitorAge());
@@ -170,6 +181,8 @@ final class Control {
         try {
             return verb(order.verb()).carryOut(order);
         } catch (RefusedException e) {
+            return Answer.refused(e.coded());
+        } catch (InvalidEditException e) {
             return Answer.refused(e.coded());
         } catch (FileNotFoundException e) {
             return Answer.failed(Message.of("command.file-missing")

@@ -36,6 +36,7 @@ public final class ColumnMatch {
     private final Decisions decisions;
     private final int[] columnOfField;
     private final RowShape shape;
+    private final Set<String> ignored;
     private final List<Integer> onSheet;
 
     /** Completes {@code columnOfField} in place. {@code onSheet} has the column of each field of a sheet, and is empty otherwise. */
@@ -53,6 +54,8 @@ public final class ColumnMatch {
         this.columnOfField = columnOfField;
         this.decisions = decisions;
         this.shape = frame.shape();
+        this.ignored =
+                contract.reading().ignoredColumns().stream().map(HeaderKey::of).collect(Collectors.toSet());
     }
 
     /**
@@ -166,11 +169,13 @@ public final class ColumnMatch {
         return new ArrayList<>(missing);
     }
 
-    /** Fields without a column, except those with neither name nor values. */
+    /** Fields without a column, except ignored ones and those with neither name nor values. */
     private List<Integer> unknown() {
         return IntStream.range(0, columnOfField.length)
                 .filter(field -> columnOfField[field] < 0)
                 .filter(field -> !frame.names().get(field).isEmpty() || hasValues(field))
+                .filter(field -> ignored.isEmpty()
+                        || !ignored.contains(HeaderKey.of(frame.names().get(field))))
                 .boxed()
                 .toList();
     }

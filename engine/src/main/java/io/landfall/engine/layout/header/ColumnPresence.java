@@ -26,7 +26,7 @@ public final class ColumnPresence {
 
     /** Judges missing columns and those that no rule names. */
     public static List<Message> check(
-            List<Column> missing, List<Message> unexpected, List<String> header, DatasetContract contract)
+            List<Column> missing, List<Message> unknown, List<String> header, DatasetContract contract)
             throws UnreadableFileException {
         List<Message> mandatory = named(missing, Column.Presence.MANDATORY);
         if (!mandatory.isEmpty()) {
@@ -43,6 +43,10 @@ public final class ColumnPresence {
                                                     .map(ColumnPresence::quoted)
                                                     .toList())));
         }
+        List<Message> unexpected = new ArrayList<>(unknown);
+        unexpected.removeAll(contract.reading().ignoredColumns().stream()
+                .map(name -> called(name, 0))
+                .toList());
         UnexpectedColumns policy = contract.fileRules().unexpected();
         if (policy == UnexpectedColumns.REJECT && !unexpected.isEmpty()) {
             throw new UnreadableFileException(

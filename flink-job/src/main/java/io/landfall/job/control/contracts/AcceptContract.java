@@ -5,20 +5,27 @@ import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.Attributes;
+import io.landfall.contract.edit.ContractEditor;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.edit.Edits;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.contract.store.ProposedContract;
+import io.landfall.engine.draft.CleanNames;
+import io.landfall.engine.draft.FileKind;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
+import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.copy.MoveIntoFolder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -45,14 +52,18 @@ public final class AcceptContract implements Handler {
 
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
-        String dataset = order.required(Argument.DATASET);
-        Optional<ProposedContract> proposed = proposals.find(dataset);
+        String name = order.required(Argument.DATASET);
+        Optional<ProposedContract> proposed = proposals.find(name);
         if (proposed.isEmpty()) {
-            if (contracts.of(dataset).isPresent()) {
-                return Answer.done(Message.of("command.accept.before").with("dataset", dataset));
+            String before = new CommandLog(hdfs)
+                    .read(order.id(), "dataset", String.class)
+                    .orElse(name);
+            if (contracts.of(before).isPresent()) {
+                return Answer.done(Message.of("command.accept.before").with("dataset", before));
             }
-            throw proposals.none(dataset);
+            throw proposals.none(name);
         }
+        String dataset = dataset(order, proposed.get());
         // A contract that was written by hand meanwhile stays; the files are still moved.
         boolean isNew = new ContractStore(hdfs)
                 .current()
@@ -66,8 +77,7 @@ public final class AcceptContract implements Handler {
                 && accepted.answered() < accepted.questions().size()) {
             return Answer.refused(nextQuestion(accepted).message());
         }
-        Document document =
-                new Document(dataset + ContractReader.SUFFIX, accepted.yaml().getBytes(StandardCharsets.UTF_8));
+        Document document = new Document(dataset + ContractReader.SUFFIX, document(order, accepted, dataset));
         try {
             if (isNew) {
                 applying.apply(List.of(document), order.requestedBy());
@@ -76,7 +86,7 @@ public final class AcceptContract implements Handler {
             throw new RefusedException(Message.text(Order.shortened(String.valueOf(e.getMessage()))));
         }
         inbox.move(dataset, proposed.get().files());
-        hdfs.delete(Layout.draft(dataset));
+        hdfs.delete(Layout.draft(name));
         if (!isNew) {
             return Answer.done(Message.of("command.accept.kept").with("dataset", dataset));
         }
@@ -86,6 +96,39 @@ public final class AcceptContract implements Handler {
                 .open()
                 .isEmpty();
         return Answer.done(isOpen ? Message.all(List.of(done, Message.of("answer.left-open"))) : done);
+    }
+
+    /** A dataset without a folder is named after the title that a person gave it, and not after its first file. */
+    private String dataset(Order order, ProposedContract proposed) throws IOException {
+        String title = order.find(Argument.TITLE).orElse("");
+        boolean isRenamed = !title.isEmpty()
+                && (!title.equals(proposed.contract().title())
+                        || proposed.edits().stream()
+                                .flatMap(List::stream)
+                                .anyMatch(edit -> edit.column().isEmpty() && edit.set() == Attribute.TITLE));
+        if (!isRenamed || proposed.source().contains("/")) {
+            return proposed.dataset();
+        }
+        String name = CleanNames.dataset(title);
+        boolean isFree = !contracts.latest().byDataset().containsKey(name)
+                && proposals.find(name).isEmpty()
+                && hdfs.names(Layout.ledger(name)).isEmpty();
+        return new CommandLog(hdfs).keep(order.id(), "dataset", isFree ? name : proposed.dataset(), String.class);
+    }
+
+    /** With a title, later files that are named like those of the proposal follow them into the dataset. */
+    private static byte[] document(Order order, ProposedContract accepted, String dataset) {
+        ContractEditor editor = new ContractEditor(accepted.document());
+        order.find(Argument.TITLE).ifPresent(title -> {
+            editor.root().put("id", dataset);
+            Edit names = new Attributes(accepted.document())
+                    .adding(
+                            "",
+                            Attribute.INBOX_NAMES,
+                            accepted.files().stream().map(FileKind::family).toList());
+            Edits.apply(List.of(Edit.of("", Attribute.TITLE, title), names), editor);
+        });
+        return editor.document();
     }
 
     private static ProposalQuestion nextQuestion(ProposedContract proposal) {

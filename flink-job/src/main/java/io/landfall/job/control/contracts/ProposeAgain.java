@@ -1,11 +1,14 @@
 package io.landfall.job.control.contracts;
 
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.contracts.DraftFromInbox;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
@@ -14,9 +17,9 @@ import io.landfall.job.control.order.RefusedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -37,11 +40,7 @@ public final class ProposeAgain implements Handler {
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
         String dataset = order.required(Argument.DATASET);
-        Optional<ProposedContract> before = proposed.find(dataset);
-        if (before.isEmpty()) {
-            throw proposed.none(dataset);
-        }
-        ProposedContract again = draft(order, before.get());
+        ProposedContract again = draft(order, proposed.required(dataset));
         return Answer.done(Message.of("command.propose.done")
                 .with("passing", again.passing())
                 .with("rows", again.rows()));
@@ -49,23 +48,34 @@ public final class ProposeAgain implements Handler {
 
     /** Replaces a proposal by one with the answers and the name that a command gives. */
     ProposedContract draft(Order order, ProposedContract before) throws IOException, RefusedException {
+        ProposedContract again = tried(order, before);
+        hdfs.write(Layout.draft(again.dataset()), Json.bytes(again));
+        return again;
+    }
+
+    /** The same, but the stored proposal stays. */
+    ProposedContract tried(Order order, ProposedContract before) throws RefusedException {
         List<Integer> answers = order.find(Argument.ANSWERS)
                 .map(given -> Stream.of(given.split(",")).map(Integer::valueOf).toList())
                 .orElseGet(before::given);
         Map<String, String> names = new TreeMap<>(before.names());
-        order.find(Argument.RENAME).ifPresent(given -> {
-            int equals = given.indexOf('=');
-            rename(names, given.substring(0, equals), given.substring(equals + 1));
+        List<List<Edit>> edits = new ArrayList<>(before.edits());
+        order.find(Argument.RENAME).map(given -> given.split("=", 2)).ifPresent(given -> {
+            rename(names, given[0], given[1]);
+            edits.replaceAll(each ->
+                    each.stream().map(edit -> edit.renamed(given[0], given[1])).toList());
         });
-        ProposedContract again;
         try {
-            again = drafts.again(before, answers, names, clock.instant()).withAnswered(answers.size());
+            return drafts.again(before.withEdits(edits), answers, names, clock.instant())
+                    .withAnswered(answers.size());
+        } catch (InvalidEditException e) {
+            throw new RefusedException(e.coded());
+        } catch (UnreadableFileException e) {
+            throw new RefusedException(Message.of("command.propose.failed").with("error", e.coded()));
         } catch (IOException | RuntimeException e) { // of the file in the inbox, which may be gone or be another one
             throw new RefusedException(Message.of("command.propose.failed")
                     .with("error", Order.shortened(String.valueOf(e.getMessage()))));
         }
-        hdfs.write(Layout.draft(before.dataset()), Json.bytes(again));
-        return again;
     }
 
     /** The names are kept by those that the headers give, as another answer may give them again. */

@@ -30,6 +30,14 @@ final class ProposedContracts {
                 : Optional.empty();
     }
 
+    ProposedContract required(String dataset) throws IOException, RefusedException {
+        Optional<ProposedContract> found = find(dataset);
+        if (found.isEmpty()) {
+            throw none(dataset);
+        }
+        return found.get();
+    }
+
     /** Says that there is none, and which others there are. */
     RefusedException none(String meant) throws IOException {
         List<String> names = hdfs.names(Layout.DRAFTS).stream()

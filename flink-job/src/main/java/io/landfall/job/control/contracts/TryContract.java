@@ -1,7 +1,15 @@
 package io.landfall.job.control.contracts;
 
+import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.edit.Attributes;
+import io.landfall.contract.edit.ContractEditor;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.edit.EditWords;
+import io.landfall.contract.edit.Edits;
+import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.trial.ContractEffects;
 import io.landfall.job.config.JobContracts;
@@ -10,28 +18,76 @@ import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import java.io.IOException;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** {@code try}: says what the contract in force would change for the newest files, which earlier ones may have judged. */
+/** {@code try}: reports what the contract in force, or an edit of it, would change for the newest files. Saves nothing. */
 public final class TryContract implements Handler {
     private static final int FILES = 10;
+    private static final int MAX_LINES = 15;
 
     /** Larger files take minutes, and memory that running files need. */
-    private static final long LONGEST = 64L << 20;
+    private static final long MAX_BYTES = 64L << 20;
 
-    private final JobContracts contracts;
     private final Hdfs hdfs;
+    private final ContractChanges changes;
+    private final ProposeAgain drafting;
 
-    public TryContract(JobContracts contracts, Hdfs hdfs) {
-        this.contracts = contracts;
+    /** Takes its parts. */
+    public TryContract(JobContracts contracts, Hdfs hdfs, String inbox, Clock clock) {
         this.hdfs = hdfs;
+        this.changes = new ContractChanges(contracts, hdfs, clock);
+        this.drafting = new ProposeAgain(hdfs, inbox, clock);
     }
 
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
-        DatasetContract contract = contracts
-                .of(order.dataset(contracts))
-                .orElseThrow(() -> new RefusedException(Message.of("try.no-contract")));
-        return Answer.done(new ContractEffects(hdfs).compare(contract, FILES, LONGEST));
+        if (order.find(Argument.CHANGES).isEmpty()) {
+            return Answer.done(effects(new ContractEditor(changes.document(order)).contract()));
+        }
+        Optional<ProposedContract> proposed = new ProposedContracts(hdfs).find(order.required(Argument.DATASET));
+        byte[] document = proposed.isPresent() ? proposed.get().document() : changes.document(order);
+        Attributes before = new Attributes(document);
+        List<Edit> edits = ContractChanges.edits(order, before.contract());
+        ContractEditor editor = new ContractEditor(document);
+        Edits.apply(edits, editor);
+        Attributes after = new Attributes(editor.document());
+        List<Message> words = EditWords.between(before, after);
+        if (words.isEmpty()) {
+            return Answer.refused(Message.of("edit.same"));
+        }
+        changes.checkSql(after.contract());
+        List<Message> lines = new ArrayList<>(words.subList(0, Math.min(MAX_LINES, words.size())));
+        if (words.size() > MAX_LINES) {
+            lines.add(Message.of("edit.more").with("count", words.size() - MAX_LINES));
+        }
+        return Answer.done(Message.of("edit.preview")
+                .with("changes", lines)
+                .with(
+                        "effects",
+                        proposed.isPresent()
+                                ? effects(drafting.tried(order, proposed.get().withEdit(edits)))
+                                : effects(after.contract())));
+    }
+
+    private Message effects(DatasetContract contract) throws IOException {
+        return new ContractEffects(hdfs).compare(contract, FILES, MAX_BYTES);
+    }
+
+    private static Message effects(ProposedContract tried) {
+        Message rows = Message.of("command.propose.done")
+                .with("passing", tried.passing())
+                .with("rows", tried.rows());
+        return Message.of("common.lines")
+                .with(
+                        "lines",
+                        Stream.concat(
+                                        Stream.of(rows),
+                                        tried.rejects().stream().limit(3).map(RejectedLine::withPlace))
+                                .toList());
     }
 
     @Override

@@ -65,9 +65,7 @@ public final class ReprocessFiles implements Handler {
                     ? Answer.done(Message.of("reprocess.nothing-to-do").with("reason", none))
                     : Answer.refused(none);
         }
-        LastingAnswers lasting = LastingAnswers.read(hdfs, chosen.dataset());
-        ClaimEach.Claimed all = each.claim(chosen.dataset(), plan.files(), file -> claim(order, chosen, file, lasting));
-        orderDecoding(chosen.dataset(), all.claims());
+        ClaimEach.Claimed all = claim(order, plan.files());
         return chosen.fileId().isPresent()
                 ? ofOne(all)
                 : all.answer(Message.of("reprocess.many")
@@ -86,6 +84,15 @@ public final class ReprocessFiles implements Handler {
                 }
             }
         }
+    }
+
+    /** Claims a new generation for each of these files of the command's dataset. */
+    public ClaimEach.Claimed claim(Order order, List<String> files) throws IOException, RefusedException {
+        ChosenFiles chosen = ChosenFiles.of(order, contracts);
+        LastingAnswers lasting = LastingAnswers.read(hdfs, chosen.dataset());
+        ClaimEach.Claimed all = each.claim(chosen.dataset(), files, file -> claim(order, chosen, file, lasting));
+        orderDecoding(chosen.dataset(), all.claims());
+        return all;
     }
 
     private Claim claim(Order order, ChosenFiles chosen, String file, LastingAnswers lasting)

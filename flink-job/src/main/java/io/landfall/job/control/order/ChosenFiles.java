@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param to last day
  * @param contract identity of the contract that its newest sealed generation was made under
  * @param older whether that contract must be another one than now
+ * @param withFailed whether a generation that failed or waits counts like a sealed one for this
  */
 public record ChosenFiles(
         String dataset,
@@ -31,7 +32,8 @@ public record ChosenFiles(
         Optional<LocalDate> from,
         Optional<LocalDate> to,
         Optional<String> contract,
-        boolean older) {
+        boolean older,
+        boolean withFailed) {
     /** So many files fit into one answer's plan; more are asked for in several commands. */
     public static final int MOST = 10_000;
 
@@ -47,7 +49,8 @@ public record ChosenFiles(
                 order.find(Argument.FROM),
                 order.find(Argument.TO),
                 order.find(Argument.CONTRACT),
-                order.isOn(Argument.OLDER_CONTRACTS));
+                order.isOn(Argument.OLDER_CONTRACTS),
+                order.isOn(Argument.WITH_FAILED));
         boolean many = chosen.days() || chosen.contract.isPresent() || chosen.older;
         if (chosen.fileId.isPresent() && many) {
             throw new RefusedException(Message.of("command.choice.id-and-more"));
@@ -129,7 +132,8 @@ public record ChosenFiles(
         }
         for (int generation = newest; generation >= 1; generation--) {
             Optional<LedgerEntry> entry = generations.entry(new FileRef(dataset, id, generation, ""));
-            if (entry.filter(of -> of.status().decides()).isPresent()) {
+            if (entry.filter(of -> of.status().decides() || (withFailed && of.status() == Status.FAILED))
+                    .isPresent()) {
                 if (entry.get().status() == Status.WITHDRAWN) {
                     return false;
                 }

@@ -1,10 +1,15 @@
 package io.landfall.job.landing.copy;
 
+import io.landfall.job.arrival.FileNameCodec;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Moves files of the inbox into the folder of a new dataset. Done again, it does nothing. */
 public final class MoveIntoFolder {
@@ -13,6 +18,31 @@ public final class MoveIntoFolder {
     /** Moves files of this inbox. */
     public MoveIntoFolder(String inbox) {
         this.inbox = new InboxReader(inbox);
+    }
+
+    /** Whether there is a file at this path below the inbox. */
+    public boolean has(String file) {
+        try {
+            return Stream.of(file.split("/", -1)).noneMatch(part -> part.isEmpty() || FileNameCodec.isIgnored(part))
+                    && Files.isRegularFile(inbox.path("", file), LinkOption.NOFOLLOW_LINKS);
+        } catch (InaccessibleException e) {
+            return false; // it is not below the inbox
+        }
+    }
+
+    /** The paths below the inbox of all files in a top folder. */
+    public List<String> filesIn(String folder) throws IOException {
+        try {
+            Path top = inbox.path("", folder);
+            try (Stream<Path> paths = Files.isDirectory(top) ? Files.walk(top) : Stream.empty()) {
+                return paths.map(path -> folder + "/"
+                                + top.toUri().relativize(path.toUri()).getPath())
+                        .filter(this::has)
+                        .toList();
+            }
+        } catch (InaccessibleException e) {
+            throw new IOException(e);
+        }
     }
 
     /**
@@ -30,13 +60,21 @@ public final class MoveIntoFolder {
                 Path target = inbox.path(dataset, file.substring(file.indexOf('/') + 1));
                 if (Files.exists(source) && !Files.exists(target)) {
                     Files.createDirectories(target.getParent());
-                    Files.move(source, target);
-                    moved++;
+                    moved += isMoved(source, target) ? 1 : 0;
                 }
             }
         } catch (InaccessibleException e) {
             throw new IOException(e);
         }
         return moved;
+    }
+
+    private static boolean isMoved(Path source, Path target) throws IOException {
+        try {
+            Files.move(source, target);
+            return true;
+        } catch (NoSuchFileException | FileAlreadyExistsException e) {
+            return false; // a command and a scan may move the same file
+        }
     }
 }

@@ -1,0 +1,94 @@
+package io.landfall.bot.contracts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.landfall.bot.text.Texts;
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.Attributes;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.edit.EditWords;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the fields of the editor show and offer. */
+public final class EditorForm {
+    private static final List<String> TYPES = List.of(
+            "string",
+            "integer",
+            "decimal(18,2)",
+            "decimal(18,3)",
+            "decimal(18,4)",
+            "decimal(18,5)",
+            "decimal(18,6)",
+            "number",
+            "date",
+            "timestamp",
+            "time",
+            "boolean");
+
+    private final Attributes values;
+    private final Texts texts;
+
+    EditorForm(Attributes values, Texts texts) {
+        this.values = values;
+        this.texts = texts;
+    }
+
+    public Attributes values() {
+        return values;
+    }
+
+    public List<Column> columns() {
+        return values.contract().columns();
+    }
+
+    public String label(Attribute attribute) {
+        return texts.said(EditWords.label(attribute));
+    }
+
+    public String text(String column, Attribute attribute) {
+        return values.of(column, attribute).text();
+    }
+
+    /** A list, with one item in each line. */
+    public String lines(String column, Attribute attribute) {
+        return String.join("\n", values.of(column, attribute).texts());
+    }
+
+    /** The patterns of a sender's files. A part of the name is shown without the stars around it, which editor.js adds again. */
+    public String patterns(JsonNode sender) {
+        return Edit.of("", Attribute.SENDERS, sender.path("files")).texts().stream()
+                .map(glob -> glob.replaceFirst("^\\*([^*?{\\[]+)\\*$", "$1"))
+                .collect(Collectors.joining("; "));
+    }
+
+    /** Values with their names; the empty one has the text with this key. */
+    public Map<String, String> choices(String none, String... words) {
+        Map<String, String> choices = new LinkedHashMap<>();
+        if (!none.isEmpty()) {
+            choices.put("", texts.get(none));
+        }
+        Stream.of(words).forEach(word -> choices.put(word, texts.said(EditWords.choice(word))));
+        return choices;
+    }
+
+    /** The usual types, and the one that a column has. */
+    public Map<String, String> types(String column) {
+        return choices(
+                "",
+                Stream.concat(TYPES.stream(), values.of(column, Attribute.TYPE).texts().stream())
+                        .toArray(String[]::new));
+    }
+
+    /** The titles of the columns whose type matches an expression, by their names. */
+    public Map<String, String> columnsOf(String types) {
+        Map<String, String> choices = choices("editor.none");
+        columns().stream()
+                .filter(column -> text(column.name(), Attribute.TYPE).matches(types))
+                .forEach(column -> choices.put(column.name(), column.title()));
+        return choices;
+    }
+}

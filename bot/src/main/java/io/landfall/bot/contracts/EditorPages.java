@@ -1,0 +1,118 @@
+package io.landfall.bot.contracts;
+
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import io.javalin.http.NotFoundResponse;
+import io.javalin.router.JavalinDefaultRoutingApi;
+import io.landfall.bot.web.Pages;
+import io.landfall.bot.web.WebCommands;
+import io.landfall.bot.web.WebFeature;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Verb;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.edit.Attributes;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.edit.InvalidEditException;
+import io.landfall.contract.event.EventData.CommandResult;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.LedgerFiles;
+import io.landfall.contract.ledger.TableSample;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.store.ColumnMatches;
+import io.landfall.contract.store.ProposedContract;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The editor of contracts and proposals, and the page that matches a proposal with an existing dataset. */
+final class EditorPages implements WebFeature {
+    private final ShownContracts contracts;
+    private final LedgerFiles hdfs;
+    private final WebCommands commands;
+
+    EditorPages(LedgerFiles hdfs, WebCommands commands) {
+        this.contracts = new ShownContracts(hdfs);
+        this.hdfs = hdfs;
+        this.commands = commands;
+    }
+
+    @Override
+    public void addTo(JavalinDefaultRoutingApi routes) {
+        routes.get("/datasets/{dataset}/edit", this::editor);
+        routes.get("/datasets/{dataset}/match", this::showMatching);
+        routes.post("/datasets/{dataset}/match", this::join);
+    }
+
+    private void editor(Context context) throws IOException {
+        String dataset = ShownContracts.dataset(context);
+        commands.permit(context, Verb.EDIT.role(), "edit " + dataset);
+        Optional<ProposedContract> proposed = contracts.proposal(dataset);
+        Attributes values =
+                new Attributes(proposed.isPresent() ? proposed.get().document() : contracts.document(dataset));
+        Pages.show(context, "editor/page", Map.of("form", new EditorForm(values, Pages.texts(context))));
+    }
+
+    private static String target(Context context) {
+        return Objects.requireNonNullElse(context.queryParam("into"), "");
+    }
+
+    private static Request request(Verb verb, Context context) {
+        return verb.with(Argument.DATASET, target(context)).with(Argument.PROPOSAL, ShownContracts.dataset(context));
+    }
+
+    private void showMatching(Context context) throws IOException, InterruptedException {
+        Optional<Matching> matching = matching(context);
+        String message = "";
+        if (matching.isEmpty()) {
+            message = commands.read(context, request(Verb.MATCH, context))
+                    .map(CommandResult::coded)
+                    .map(Pages.texts(context)::said)
+                    .orElse("");
+            matching = matching(context);
+        }
+        Pages.show(context, "editor/match", Map.of("matching", matching, "message", message));
+    }
+
+    private void join(Context context) throws IOException, InterruptedException {
+        try {
+            List<Edit> edits = matching(context)
+                    .orElseThrow(() ->
+                            new InvalidEditException(Message.of("edit.conflict").with("attribute", target(context))))
+                    .edits(column -> Objects.requireNonNullElse(context.formParam("column." + column), ""));
+            commands.answer(
+                    context,
+                    request(Verb.JOIN, context)
+                            .with(Argument.CHANGES, new String(Json.bytes(edits), StandardCharsets.UTF_8)));
+        } catch (InvalidEditException e) {
+            context.status(HttpStatus.CONFLICT).result(Pages.texts(context).said(e.coded()));
+        }
+    }
+
+    /** Empty until the job has compared the two contracts. */
+    private Optional<Matching> matching(Context context) throws IOException {
+        ProposedContract proposal =
+                contracts.proposal(ShownContracts.dataset(context)).orElseThrow(NotFoundResponse::new);
+        DatasetContract proposed = proposal.contract();
+        Attributes target = new Attributes(contracts.document(target(context)));
+        Optional<byte[]> json = hdfs.read(
+                Layout.matches(target.contract().dataset(), target.contract().sha256(), proposed.sha256()));
+        if (json.isEmpty()) {
+            return Optional.empty();
+        }
+        ColumnMatches matches = Json.read(json.get(), ColumnMatches.class);
+        Optional<byte[]> rows = matches.example().isPresent()
+                ? hdfs.read(Layout.sample(matches.example().get()))
+                : Optional.empty();
+        return Optional.of(new Matching(
+                proposal,
+                proposed.columns().stream().filter(proposed.reading()::hasField).toList(),
+                target,
+                matches.known(),
+                rows.map(bytes -> Json.read(bytes, TableSample.class))));
+    }
+}

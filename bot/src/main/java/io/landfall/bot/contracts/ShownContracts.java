@@ -1,0 +1,43 @@
+package io.landfall.bot.contracts;
+
+import io.javalin.http.Context;
+import io.javalin.http.NotFoundResponse;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.LedgerFiles;
+import io.landfall.contract.store.ContractStore;
+import io.landfall.contract.store.ProposedContract;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Finds the contract or proposal that an address names. */
+final class ShownContracts {
+    private static final Pattern DATASET = Pattern.compile("[a-z][a-z0-9-]{0,63}");
+
+    private final LedgerFiles hdfs;
+
+    ShownContracts(LedgerFiles hdfs) {
+        this.hdfs = hdfs;
+    }
+
+    static String dataset(Context context) {
+        String dataset = context.pathParam("dataset");
+        if (!DATASET.matcher(dataset).matches()) {
+            throw new NotFoundResponse(dataset);
+        }
+        return dataset;
+    }
+
+    Optional<ProposedContract> proposal(String dataset) throws IOException {
+        return hdfs.read(Layout.draft(dataset)).map(json -> Json.read(json, ProposedContract.class));
+    }
+
+    /** The document in force. */
+    byte[] document(String dataset) throws IOException {
+        ContractStore store = new ContractStore(hdfs);
+        return store.document(
+                dataset,
+                store.current().map(set -> set.contracts().get(dataset)).orElseThrow(NotFoundResponse::new));
+    }
+}

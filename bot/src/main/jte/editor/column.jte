@@ -1,0 +1,33 @@
+@import io.landfall.bot.contracts.EditorForm
+@import io.landfall.bot.text.Texts
+@import io.landfall.contract.edit.Attribute
+@import java.util.List
+@param Texts texts
+@param EditorForm form
+@param String name
+!{boolean isNew = name.equals("+");}
+<details class="column" data-column="${name}" open="${isNew}">
+  <summary><b><bdi>${isNew ? texts.get("editor.column.new") : form.text(name, Attribute.TITLE)}</bdi></b> <small></small></summary>
+  <div class="fields">
+    <label>${form.label(Attribute.HEADER)}<input type="text" data-set="header" value="${form.text(name, Attribute.HEADER)}" required maxlength="200"></label>
+    <label>${form.label(Attribute.TITLE)}<input type="text" data-set="title" value="${form.text(name, Attribute.TITLE)}" maxlength="200"></label>
+    <label>${form.label(Attribute.TYPE)}<select data-set="type">@template.editor.options(form.types(name), form.text(name, Attribute.TYPE))</select></label>
+    @for(Attribute limit : List.of(Attribute.MINIMUM, Attribute.MAXIMUM))
+      <label data-for="integer|decimal|number|date|time">${form.label(limit)}<input type="text" data-set="${limit.word()}" value="${form.text(name, limit)}"></label>
+    @endfor
+    <label data-for="date|time">${form.label(Attribute.FORMAT)}<input type="text" data-set="format" value="${form.text(name, Attribute.FORMAT)}" maxlength="200"></label>
+    <label data-for="string|integer">${form.label(Attribute.ALLOWED)}<textarea data-set="allowed" placeholder="${texts.get("editor.lines")}">${form.lines(name, Attribute.ALLOWED)}</textarea></label>
+    <label>${form.label(Attribute.ALIASES)}<textarea data-set="aliases" placeholder="${texts.get("editor.lines")}">${form.lines(name, Attribute.ALIASES)}</textarea></label>
+  </div>
+  <p class="switches">
+    <label><input type="checkbox" data-set="required" checked="${!form.values().of(name, Attribute.REQUIRED).isUnset()}">${form.label(Attribute.REQUIRED)}</label>
+    @if(isNew || !form.values().of(name, Attribute.FROM_SENDER).isUnset())
+      <label data-for="string"><input type="checkbox" data-set="from-sender" checked="${!isNew}">${form.label(Attribute.FROM_SENDER)}</label>
+    @endif
+    @if(isNew)
+      <button type="button" class="danger" data-remove>${texts.get("editor.remove")}</button>
+    @else
+      <label><input type="checkbox" data-drop>${texts.get("editor.column.drop")}</label>
+    @endif
+  </p>
+</details>

@@ -1,0 +1,82 @@
+@import com.fasterxml.jackson.databind.JsonNode
+@import com.fasterxml.jackson.databind.node.JsonNodeFactory
+@import io.landfall.bot.contracts.EditorForm
+@import io.landfall.bot.text.Texts
+@import io.landfall.contract.edit.Attribute
+@import io.landfall.bot.person.Person
+@import io.landfall.contract.dataset.Column
+@import io.landfall.contract.dataset.DatasetContract
+@import java.util.List
+@param Texts texts
+@param Person person
+@param EditorForm form
+!{DatasetContract contract = form.values().contract();}
+!{JsonNode expected = form.values().of(Attribute.EXPECTED).to();}
+@template.layout(texts = texts, person = person, title = texts.get("editor.open"), assets = List.of("editor.js", "editor.css"), content = @`
+  <p class="back"><a href="/datasets/${contract.dataset()}"><bdi>${contract.title()}</bdi></a></p>
+  <h1>${texts.get("editor.open")}</h1>
+  <form id="editor" autocomplete="off" data-keep data-address="/datasets/${contract.dataset()}" data-contract="${contract.sha256()}">
+    <div class="fields card">
+      <label>${texts.get("editor.title")}<input type="text" id="title" data-set="title" value="${contract.title()}" required maxlength="200"></label>
+    </div>
+
+    <h2>${texts.get("columns")}</h2>
+    <div id="columns">
+      @for(Column column : form.columns())
+        @template.editor.column(texts, form, column.name())
+      @endfor
+      <template>@template.editor.column(texts, form, "+")</template>
+      <button type="button" data-add>${texts.get("editor.column.add")}</button>
+    </div>
+
+    <h2>${texts.get("editor.repeats")}</h2>
+    @for(Attribute list : List.of(Attribute.KEY, Attribute.DELIVERY))
+      <fieldset class="card" data-set="${list.word()}">
+        <legend><b>${form.label(list)}.</b> ${list == Attribute.KEY ? texts.get("editor.key") : texts.get("editor.delivery")}</legend>
+        <p class="switches">
+          @for(Column column : form.columns())
+            <label><input type="checkbox" value="${column.name()}" checked="${form.values().of(list).texts().contains(column.name())}"><bdi>${column.title()}</bdi></label>
+          @endfor
+        </p>
+      </fieldset>
+    @endfor
+
+    <h2 id="senders">${form.label(Attribute.SENDERS)}</h2>
+    <p class="hint">${texts.get("editor.senders")}</p>
+    <div data-set="senders">
+      @for(JsonNode sender : form.values().of(Attribute.SENDERS).to())
+        @template.editor.sender(texts, form, sender)
+      @endfor
+      <template>@template.editor.sender(texts, form, JsonNodeFactory.instance.objectNode())</template>
+      <button type="button" data-add>${texts.get("editor.sender.add")}</button>
+    </div>
+
+    <h2 id="expected">${texts.get("editor.expected")}</h2>
+    <div class="fields card" data-set="expected">
+      <label>${form.label(Attribute.EXPECTED)}<select data-member="every">@template.editor.options(form.choices("editor.expected.never", "day", "week", "month"), expected.path("every").asText())</select></label>
+      <label>${texts.get("editor.expected.days")}<input type="number" data-member="days" min="0" max="31" required value="${expected.path("days").asText("1")}"></label>
+      <label>${texts.get("editor.expected.time")}<input type="time" data-member="time" required value="${expected.path("time").asText("18:00")}"></label>
+      <label>${texts.get("editor.expected.zone")}<select data-member="zone">@if(expected.has("zone"))<option>${expected.path("zone").asText()}</option>@endif</select></label>
+    </div>
+
+    <h2>${texts.get("files")}</h2>
+    <div class="fields card">
+      <label>${form.label(Attribute.UNUSUAL)}<select data-set="unusual">@template.editor.options(form.choices("", "warn", "hold", "ignore"), form.text("", Attribute.UNUSUAL))</select></label>
+      <label>${form.label(Attribute.SAME_KEY)}<select data-set="same-key">@template.editor.options(form.choices("editor.all-count", "last", "first", "reject"), form.text("", Attribute.SAME_KEY))</select></label>
+      <label>${form.label(Attribute.MONTH)}<select data-set="month">@template.editor.options(form.columnsOf("date|timestamp"), form.text("", Attribute.MONTH))</select></label>
+      @for(Attribute list : List.of(Attribute.IGNORED_COLUMNS, Attribute.INBOX_NAMES))
+        <label>${form.label(list)}<textarea data-set="${list.word()}" placeholder="${texts.get("editor.lines")}">${form.lines("", list)}</textarea></label>
+      @endfor
+    </div>
+
+    <section id="preview" tabindex="-1" aria-labelledby="effects" hidden>
+      <h2 id="effects">${texts.get("editor.preview")}</h2>
+      <p class="message" role="status" data-wait="${texts.get("editor.checking")}"></p>
+    </section>
+    <p class="actions bar">
+      <button class="main" id="check">${texts.get("editor.check")}</button>
+      <button class="main" id="save" type="button" hidden>${texts.get("editor.save")}</button>
+      <a class="button" href="/datasets/${contract.dataset()}">${texts.get("editor.cancel")}</a>
+    </p>
+  </form>
+`)

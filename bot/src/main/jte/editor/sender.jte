@@ -1,0 +1,22 @@
+@import com.fasterxml.jackson.databind.JsonNode
+@import io.landfall.bot.contracts.EditorForm
+@import io.landfall.bot.text.Texts
+@param Texts texts
+@param EditorForm form
+@param JsonNode sender
+<div class="card" data-sender="${sender.toString()}">
+  <div class="fields">
+    <label>${texts.get("editor.sender.name")}<input type="text" data-member="name" value="${sender.path("name").asText()}" required maxlength="60"></label>
+    <label>${texts.get("editor.sender.files")}<input type="text" data-member="files" value="${form.patterns(sender)}"></label>
+    <label>${texts.get("editor.sender.column")}<select data-member="column">@template.editor.options(form.columnsOf(".*"), sender.path("column").asText())</select></label>
+    <label>${texts.get("editor.sender.test")}<select data-member="test">
+      <option value="startsWith">${texts.get("editor.sender.starts")}</option>
+      <option value="equalTo" selected="${sender.has("equalTo")}">${texts.get("editor.sender.equals")}</option>
+    </select></label>
+    <label>${texts.get("editor.sender.text")}<input type="text" data-member="text" value="${sender.path("startsWith").asText(sender.path("equalTo").asText())}"></label>
+  </div>
+  <p class="switches">
+    <label><input type="checkbox" data-member="expected" checked="${sender.path("expected").asBoolean(true)}">${texts.get("editor.sender.expected")}</label>
+    <button type="button" class="danger" data-remove>${texts.get("editor.remove")}</button>
+  </p>
+</div>

@@ -1,0 +1,197 @@
+"use strict";
+// The editor of a contract. Each element with data-set stands for an attribute; only those that changed are sent.
+{
+  const form = document.getElementById("editor");
+  const [check, save, preview] = ["check", "save", "preview"].map((id) => document.getElementById(id));
+  const all = (selector, within = form) => [...within.querySelectorAll(selector)];
+  const field = (within, attribute) => within.querySelector(`[data-set=${attribute}]`);
+  const member = (within, name) => within.querySelector(`[data-member=${name}]`);
+  const split = (text, separator) => text.split(separator).map((item) => item.trim()).filter(Boolean);
+  const plain = (control) => (control.type === "checkbox" ? control.checked : control.value.trim());
+  const members = (within) => Object.fromEntries(all("[data-member]", within).map((each) => [each.dataset.member, plain(each)]));
+  const isNumeric = (type) => /^(integer|decimal|number)/.test(type);
+  const decimalSign = (0.5).toLocaleString(document.documentElement.lang)[1];
+  const LIMITS = "[data-set=minimum], [data-set=maximum]";
+
+  /** What the page has no field for, such as the folder, stays as it was. */
+  function sender(card) {
+    const before = JSON.parse(card.dataset.sender);
+    const { name, files, column, test, text, expected } = members(card);
+    const globs = split(files, ";").map((part) => (/[*?{[]/.test(part) ? part : `*${part}*`));
+    const patterns = files === member(card, "files").defaultValue ? before.files : globs;
+    return {
+      ...before,
+      name,
+      files: files ? patterns : undefined,
+      column: column || undefined,
+      startsWith: undefined,
+      equalTo: undefined,
+      [test]: text || undefined,
+      expected: expected ? undefined : false,
+    };
+  }
+
+  function valueOf(element) {
+    switch (element.dataset.set) {
+      case "senders":
+        return all("[data-sender]", element).map(sender);
+      case "expected":
+        return members(element).every && members(element);
+      case "key":
+      case "delivery":
+        return all(":checked", element).map((box) => box.value);
+      default:
+        if (element.matches("[data-numeric]")) {
+          return element.value.replace(/\s/g, "").replace(decimalSign, ".");
+        }
+        return element.matches("textarea") ? split(element.value, "\n") : plain(element);
+    }
+  }
+
+  const initial = new WeakMap();
+  function remember(elements) {
+    elements.forEach((element) => initial.set(element, JSON.stringify(valueOf(element))));
+  }
+
+  function changes() {
+    const columnOf = (element) => element.closest("[data-column]")?.dataset.column;
+    const dropped = all("[data-drop]:checked").map(columnOf);
+    const changed = all("[data-set]")
+      .filter((element) => !element.closest("[hidden]") && !dropped.includes(columnOf(element)))
+      .filter((element) => JSON.stringify(valueOf(element)) !== initial.get(element))
+      .map((element) => ({ column: columnOf(element), set: element.dataset.set, to: valueOf(element) }));
+    return JSON.stringify([...dropped.map((column) => ({ column, set: "header", to: "" })), ...changed]);
+  }
+
+  /** Shows the fields that the column's type has. Limits and format of another kind of type are cleared. */
+  function showType(column) {
+    const { value: type, selectedOptions } = field(column, "type");
+    const kind = isNumeric(type) ? "number" : type;
+    if ((column.dataset.kind ?? kind) !== kind) {
+      all(`${LIMITS}, [data-set=format]`, column).forEach((input) => {
+        input.value = "";
+        initial.delete(input);
+      });
+    }
+    column.dataset.kind = kind;
+    column.querySelector("summary small").textContent = selectedOptions[0].text;
+    all("[data-for]", column).forEach((label) => { label.hidden = !type.match(label.dataset.for); });
+    all(LIMITS, column).forEach((input) => {
+      input.type = type === "date" ? "date" : "text";
+      input.placeholder = { time: "06:30", timestamp: "2026-01-31T06:30" }[type] ?? "";
+      if (input.toggleAttribute("data-numeric", isNumeric(type))) {
+        input.value = input.value.replace(".", decimalSign);
+      }
+    });
+  }
+
+  /** Only what was checked can be saved. */
+  function needsCheck() {
+    check.hidden = false;
+    save.hidden = true;
+    preview.hidden = true;
+    const [every, ...times] = all("[data-member]", field(form, "expected"));
+    times.forEach((control) => { control.parentElement.hidden = control.disabled = !every.value; });
+  }
+
+  /** A new column can be chosen wherever the others can. */
+  function offer(column) {
+    const name = column.dataset.column;
+    for (const list of all("fieldset .switches")) {
+      let label = list.querySelector(`[value="${name}"]`)?.parentElement;
+      if (!label) {
+        label = list.appendChild(list.firstElementChild.cloneNode(true));
+        Object.assign(label.control, { value: name, checked: false });
+      }
+      label.lastElementChild.textContent = field(column, "header").value;
+    }
+  }
+
+  let added = 0;
+  function add(template) {
+    const item = template.content.firstElementChild.cloneNode(true);
+    template.before(item);
+    if (item.dataset.column) {
+      item.dataset.column = `+${++added}`;
+      showType(item);
+      remember(all("[data-set]", item));
+    }
+    item.querySelector("input").focus();
+  }
+
+  form.addEventListener("click", ({ target }) => {
+    if (target.matches("[data-add]")) {
+      add(target.previousElementSibling);
+      needsCheck();
+    } else if (target.matches("[data-remove]")) {
+      const item = target.closest("[data-column], [data-sender]");
+      all(`fieldset [value="${item.dataset.column ?? ""}"]`).forEach((box) => box.parentElement.remove());
+      item.parentElement.querySelector("[data-add]").focus();
+      item.remove();
+      needsCheck();
+    }
+  });
+
+  for (const kind of ["input", "change"]) {
+    form.addEventListener(kind, ({ target }) => {
+      if (target.matches("[data-set=type]")) {
+        showType(target.closest("[data-column]"));
+      } else if (target.matches("[data-column^='+'] [data-set=header]")) {
+        offer(target.closest("[data-column]"));
+      }
+      needsCheck();
+    });
+  }
+  form.addEventListener("invalid", ({ target }) => target.closest("details")?.setAttribute("open", ""), true);
+
+  const result = preview.querySelector("p");
+  function show(text, bad = false) {
+    result.textContent = text;
+    result.classList.toggle("bad", bad);
+    preview.scrollIntoView({ block: "start" });
+  }
+
+  async function send(button, verb, values) {
+    button.disabled = true;
+    const isDone = await command(`${form.dataset.address}/${verb}`, new URLSearchParams(values), show);
+    button.disabled = false;
+    return isDone;
+  }
+
+  form.addEventListener("submit", async (event) => {
+    event.preventDefault();
+    const checked = changes();
+    preview.hidden = false;
+    preview.focus();
+    show(result.dataset.wait);
+    if (await send(check, "try", { changes: checked }) && checked === changes()) {
+      preview.hidden = false;
+      check.hidden = true;
+      save.hidden = false;
+    }
+  });
+
+  save.addEventListener("click", async () => {
+    if (await send(save, "edit", { changes: changes(), contractSha256: form.dataset.contract })) {
+      location.assign(`${form.dataset.address}?saved=true`);
+    }
+  });
+
+  const zone = member(form, "zone");
+  const zones = new Set([zone.value || new Intl.DateTimeFormat().resolvedOptions().timeZone, ...Intl.supportedValuesOf("timeZone")]);
+  zone.replaceChildren(...[...zones].map((name) => new Option(name)));
+  all("[data-column]").forEach(showType);
+  remember(all("[data-set]"));
+  needsCheck();
+
+  // The page of a file proposes a wider type in the address.
+  const asked = new URLSearchParams(location.search);
+  const narrow = all("[data-column]").find((column) =>
+    ["header", "title", "aliases"].flatMap((name) => valueOf(field(column, name))).includes(asked.get("column")));
+  if (narrow && [...field(narrow, "type").options].some((option) => option.value === asked.get("type"))) {
+    narrow.open = true;
+    field(narrow, "type").value = asked.get("type");
+    showType(narrow);
+    form.requestSubmit();
+  }
+}

@@ -1,0 +1,262 @@
+package io.landfall.bot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.bot.web.WebServer;
+import io.landfall.chat.Browser;
+import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.Attributes;
+import io.landfall.contract.edit.ContractEditor;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.edit.EditWords;
+import io.landfall.contract.edit.Edits;
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.TableSample;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.store.ColumnMatches;
+import io.landfall.contract.store.ContractSet;
+import io.landfall.contract.store.ProposedContract;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.support.ui.Select;
+
+/** Clicks through the pages that change contracts, and applies the commands that they send. */
+final class EditorInTheBrowserTest {
+    private static final String HEAD = "apiVersion: v3.1.0\nkind: DataContract\nversion: 1.0.0\nstatus: active\n";
+    private static final String HARVEST = HEAD + """
+            id: harvest
+            name: Урожай <b>хозяйств</b>
+            schema:
+              - name: rows
+                properties:
+                  - {name: day, physicalName: День, logicalType: date}
+                  - {name: ticket, physicalName: Номер талона, logicalType: string}
+                  - {name: tons, physicalName: Тонн, logicalType: integer, required: true}
+                  - {name: note, physicalName: Примечание, logicalType: string}
+            """;
+    private static final String FARM = HEAD + """
+            id: farm
+            name: Заря
+            schema:
+              - name: rows
+                properties:
+                  - {name: day, physicalName: День, logicalType: date}
+                  - {name: weight, physicalName: "Вес, т", logicalType: integer}
+                  - {name: field, physicalName: Поле, logicalType: string}
+            """;
+
+    @TempDir
+    private static Path folder;
+
+    private static Browser browser;
+    private static NameNodeStub hdfs;
+    private static LoneBot bot;
+    private static WebServer server;
+
+    @BeforeAll
+    static void starts() throws Exception {
+        browser = Browser.start(folder.resolve("profile"), false);
+        hdfs = new NameNodeStub();
+        bot = new LoneBot(folder, hdfs.address());
+        server = bot.bot.pages(0);
+    }
+
+    @BeforeEach
+    void hasTheFirstContract() {
+        putIntoForce(1, editor(HARVEST));
+        putIntoForce(2, editor(HARVEST));
+    }
+
+    @AfterAll
+    static void closes() {
+        if (browser != null) {
+            server.close();
+            bot.close();
+            hdfs.close();
+            browser.close();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"en|0.5", "ru|0,5"})
+    void savesWhatWasCheckedAndUndoesIt(String language, String half) throws Exception {
+        open(language, "/datasets/harvest/edit");
+        fillIn(half);
+        click("#check");
+        Map<String, String> tried = answer("try");
+        browser.await("#save");
+        assertThat(PageFit.problems(browser, "editor-" + language)).isEmpty();
+        click("#save");
+        assertThat(answer("edit")).containsAllEntriesOf(tried);
+        browser.await("#saved");
+
+        ContractEditor edited = applied(tried);
+        assertThat(Message.inEnglish(EditWords.between(
+                        new Attributes(editor(HARVEST).document()), new Attributes(edited.document()))))
+                .contains(
+                        "'Тонн' · At least: 0.5",
+                        "'Тонн' · Type: number, 3 decimal places",
+                        "The column 'Примечание' is dropped",
+                        "New column 'Сорт'",
+                        "Key: Номер талона, Сорт",
+                        "Senders: Заря")
+                .hasSize(11);
+        assertThat(edited.contract().senders().all().get(0).files()).containsExactly("*zarya*");
+        putIntoForce(2, edited);
+        open(language, "/datasets/harvest?saved=true");
+        assertThat(browser.await("h1").getText()).isEqualTo("Урожай <b>хозяйств</b>");
+        assertThat(PageFit.problems(browser, "edited-" + language)).isEmpty();
+        click("#saved button");
+        assertThat(answer("reprocess")).containsKeys("olderContracts", "withFailed");
+        browser.await("#drop");
+
+        open(language, "/datasets/harvest/edit");
+        click("#check");
+        assertThat(answer("try")).containsEntry("changes", "[]");
+        open(language, "/datasets/harvest");
+        click(".history button");
+        assertThat(answer("revert"))
+                .containsEntry("contractSha256", editor(HARVEST).contract().sha256());
+        browser.await("#saved");
+    }
+
+    private static void fillIn(String minimum) {
+        click("[data-column=tons] summary");
+        choose("[data-column=tons] [data-set=type]", "decimal(18,3)");
+        browser.await("[data-column=tons] [data-set=minimum]").sendKeys(minimum);
+        click("[data-column=note] summary");
+        click("[data-column=note] [data-drop]");
+        click("#columns [data-add]");
+        browser.driver().switchTo().activeElement().sendKeys("Сорт");
+        click("[data-set=key] [value=ticket]");
+        click("[data-set=key] [value='+1']");
+        click("[data-set=senders] [data-add]");
+        browser.driver().switchTo().activeElement().sendKeys("Заря\tzarya");
+        choose("[data-member=every]", "month");
+    }
+
+    @Test
+    void triesTheWiderTypeThatAFileProposes() throws Exception {
+        open("en", "/datasets/harvest/edit?column=Тонн&type=number");
+        assertThat(Edit.parse(answer("try").getOrDefault("changes", "")))
+                .containsExactly(Edit.of("tons", Attribute.TYPE, "number"));
+        browser.await("#save");
+
+        browser.await("#title").sendKeys("!");
+        assertThat(browser.all("#save").get(0).isDisplayed()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "ru"})
+    void matchesAProposalWithADataset(String language) throws Exception {
+        FileRef stored = TestEvents.file("june.csv");
+        hdfs.write(Layout.sample(stored), sample(HARVEST, "2026-06-01", "Т-17", "41", ""));
+        hdfs.write(
+                Layout.draft("farm"),
+                new ProposedContract(
+                        "farm",
+                        FARM,
+                        "Заря.csv",
+                        1,
+                        1,
+                        sample(FARM, "2026-07-02", "38", "Дальнее"),
+                        List.of(),
+                        List.of(),
+                        Map.of(),
+                        List.of()));
+        hdfs.write(
+                Layout.matches(
+                        "harvest",
+                        editor(HARVEST).contract().sha256(),
+                        editor(FARM).contract().sha256()),
+                new ColumnMatches(Map.of("day", "day"), Optional.of(stored)));
+
+        open(language, "/datasets/farm/match?into=harvest");
+        assertThat(browser.await("tr.open").getText()).contains("38", "41");
+        choose("[name='column.field']", "tons");
+        click("#match button");
+        browser.await("#notice.bad", "Поле");
+        choose("[name='column.field']", "-");
+        assertThat(PageFit.problems(browser, "match-" + language)).isEmpty();
+        click("#match button");
+
+        ReadingRules reading = applied(answer("join")).contract().reading();
+        assertThat(reading.aliases()).isEqualTo(Map.of("tons", List.of("Вес, т")));
+        assertThat(reading.ignoredColumns()).containsExactly("Поле");
+        browser.await("#drop");
+    }
+
+    private static TableSample sample(String yaml, String... row) {
+        return new TableSample(
+                editor(yaml).contract().columns().stream()
+                        .map(column -> new TableSample.Column(column.name(), 0, 1, "", ""))
+                        .toList(),
+                List.of(List.of(row)),
+                1);
+    }
+
+    private static ContractEditor editor(String yaml) {
+        return new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static ContractEditor applied(Map<String, String> arguments) {
+        ContractEditor editor = editor(HARVEST);
+        Edits.apply(
+                Edit.parse(arguments.getOrDefault("changes", "")).stream()
+                        .map(edit -> edit.renamed("+1", "added"))
+                        .toList(),
+                editor);
+        return editor;
+    }
+
+    private static void putIntoForce(int number, ContractEditor editor) {
+        String sha256 = editor.contract().sha256();
+        hdfs.write(Layout.contract("harvest", sha256), new String(editor.document(), StandardCharsets.UTF_8));
+        hdfs.write(
+                Layout.contractSet(number),
+                new ContractSet(
+                        number, TestEvents.BEGIN, "web", List.of(), Map.of("harvest", sha256), Optional.empty()));
+    }
+
+    /** Answers the next command, and returns its arguments. */
+    private static Map<String, String> answer(String verb) throws Exception {
+        StageEvent event = bot.awaitCommand();
+        EventData.Command command = (EventData.Command) event.data();
+        bot.answer(event, reason -> "done", EventData.Outcome.DONE);
+        assertThat(command.verb()).isEqualTo(verb);
+        return command.arguments();
+    }
+
+    private static void open(String language, String path) {
+        String address = "http://127.0.0.1:" + server.port();
+        browser.driver()
+                .executeCdpCommand("Network.setCookie", Map.of("name", "language", "value", language, "url", address));
+        browser.driver().get(address + path);
+    }
+
+    private static void click(String css) {
+        browser.driver().executeScript("arguments[0].scrollIntoView({block: 'center'})", browser.await(css));
+        browser.await(css).click();
+    }
+
+    private static void choose(String css, String value) {
+        new Select(browser.await(css)).selectByValue(value);
+    }
+}

@@ -1,0 +1,45 @@
+package io.landfall.contract.edit;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Locale;
+
+/** What an {@link Edit} can set. Edits are applied in this order, since later attributes depend on earlier ones. */
+public enum Attribute {
+    /** Of a column in its files. The column is added if it is new, and dropped if the header is empty. */
+    HEADER,
+    /** Of a column or the dataset, for people. */
+    TITLE,
+    /** A logical type, or {@code decimal(p,s)}. */
+    TYPE,
+    FORMAT,
+    REQUIRED,
+    MINIMUM,
+    MAXIMUM,
+    ALLOWED,
+    ALIASES,
+    FROM_SENDER,
+    /** This and all that follow belong to the dataset. */
+    KEY,
+    SAME_KEY,
+    DELIVERY,
+    MONTH,
+    UNUSUAL,
+    SENDERS,
+    EXPECTED,
+    IGNORED_COLUMNS,
+    INBOX_NAMES;
+
+    /** Its name in commands. */
+    @JsonValue
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    boolean isOfColumn() {
+        return compareTo(KEY) < 0;
+    }
+
+    boolean isOfDataset() {
+        return this == TITLE || !isOfColumn();
+    }
+}

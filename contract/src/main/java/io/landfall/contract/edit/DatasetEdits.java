@@ -1,0 +1,139 @@
+package io.landfall.contract.edit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.message.Message;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Changes what a contract declares for its dataset as a whole. */
+final class DatasetEdits {
+    static final String DELIVERY = "landfall.delivery";
+    static final String UNUSUAL = "landfall.unusual";
+    static final String SENDERS = "landfall.senders";
+    static final String IGNORED = "landfall.ignoredColumns";
+    static final String INBOX_NAMES = "landfall.inboxNames";
+    static final String PUBLISH = "landfall.publish";
+    private static final String REPORT = "landfall.report";
+    private static final String OVERVIEW = "landfall.overview";
+    private static final String SLA = "slaProperties";
+    private static final String TIMES = "date|timestamp";
+
+    private final ContractEditor editor;
+    private final ObjectNode root;
+
+    DatasetEdits(ContractEditor editor) {
+        this.editor = editor;
+        this.root = editor.root();
+    }
+
+    void publish(String key, Object value) {
+        ObjectNode publish = editor.property(root, PUBLISH) instanceof ObjectNode known ? known : root.objectNode();
+        ContractEditor.set(publish, key, value);
+        editor.setProperty(root, PUBLISH, publish);
+    }
+
+    void month(String column) {
+        publish("month", column);
+        if (!column.isEmpty() && !ColumnEdits.isOfType(editor.column(column), TIMES)) {
+            throw new InvalidEditException(
+                    Message.of("edit.no-dates").with("column", ColumnEdits.title(editor.column(column))));
+        }
+        if (!column.isEmpty() && !editor.property(root, PUBLISH).has("files")) {
+            publish("files", List.of("xlsx"));
+        }
+    }
+
+    /** A sender who stays keeps their place in the document, with its comments. */
+    void senders(Edit edit) {
+        if (!edit.to().isArray() && !edit.isUnset()) {
+            throw edit.wrongValue();
+        }
+        ArrayNode senders = root.arrayNode();
+        for (JsonNode given : edit.to()) {
+            String name = given.path("name").asText();
+            if (name.isBlank() || ContractEditor.find(senders, "name", name).isPresent()) {
+                throw new InvalidEditException(Message.of("edit.sender-name").with("name", name));
+            }
+            if (given.has("column") != (given.has("startsWith") || given.has("equalTo"))) {
+                throw new InvalidEditException(Message.of("edit.sender-mark").with("name", name));
+            }
+            ObjectNode sender = ContractEditor.find(editor.property(root, SENDERS), "name", name)
+                    .orElseGet(root::objectNode);
+            sender.removeAll().setAll((ObjectNode) given);
+            senders.add(sender);
+        }
+        editor.setProperty(root, SENDERS, senders);
+    }
+
+    void expected(Edit edit) {
+        if (edit.isUnset()) {
+            ContractEditor.removeFrom(
+                    root,
+                    SLA,
+                    entry -> entry.path("property")
+                            .asText()
+                            .matches("frequency|latency|timeOfAvailability|landfall\\.files"));
+            if (editor.property(root, REPORT) instanceof ObjectNode report) {
+                report.remove("onDelivery");
+            }
+            return;
+        }
+        JsonNode when = edit.to();
+        if (!Stream.of("every", "days", "time", "zone").allMatch(when::hasNonNull)) {
+            throw edit.wrongValue();
+        }
+        ContractEditor.entry(root, SLA, "frequency")
+                .put("value", 1)
+                .put("unit", when.get("every").asText());
+        ContractEditor.entry(root, SLA, "latency")
+                .put("value", when.get("days").asInt(-1))
+                .put("unit", "d");
+        ContractEditor.entry(root, SLA, "timeOfAvailability")
+                .put("value", when.get("time").asText() + " " + when.get("zone").asText());
+    }
+
+    /** Removes what only showed a column that is gone or has another type. What decides which rows count must be changed explicitly. */
+    void finish(Map<String, JsonNode> dropped) {
+        dropped.forEach((name, column) -> {
+            if (editor.property(root, DELIVERY)
+                            .valueStream()
+                            .map(JsonNode::asText)
+                            .anyMatch(name::equals)
+                    || editor.property(root, SENDERS).findValuesAsText("column").contains(name)) {
+                throw new InvalidEditException(Message.of("edit.in-use").with("column", ColumnEdits.title(column)));
+            }
+        });
+        if (editor.property(root, PUBLISH) instanceof ObjectNode publish) {
+            if (publish.has("sameKey")
+                    && editor.columns()
+                            .valueStream()
+                            .noneMatch(column -> column.path("primaryKey").asBoolean())) {
+                throw new InvalidEditException(Message.of("edit.no-key"));
+            }
+            keepIf(publish, "month", TIMES);
+            editor.setProperty(root, PUBLISH, publish);
+        }
+        if (editor.property(root, OVERVIEW) instanceof ObjectNode overview) {
+            keepIf(overview, "time", TIMES);
+            keepIf(overview, "total", "integer|number");
+            editor.setProperty(root, OVERVIEW, overview);
+        }
+        JsonNode report = editor.property(root, REPORT);
+        if (report.path("form").asText().equals("table-summary")
+                && report.path("columns") instanceof ObjectNode roles) {
+            roles.removeIf(column -> dropped.containsKey(column.asText()));
+            keepIf(roles, "time", TIMES);
+        }
+    }
+
+    private void keepIf(ObjectNode owner, String role, String types) {
+        if (editor.findColumn(owner.path(role).asText())
+                .filter(column -> ColumnEdits.isOfType(column, types))
+                .isEmpty()) {
+            owner.remove(role);
+        }
+    }
+}

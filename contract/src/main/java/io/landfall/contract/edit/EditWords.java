@@ -1,0 +1,120 @@
+package io.landfall.contract.edit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Describes edits for people. */
+public final class EditWords {
+    private static final Pattern DECIMAL = Pattern.compile("decimal\\((\\d+),(\\d+)\\)");
+    private static final int MAX_NAMED = 10;
+
+    private EditWords() {}
+
+    /** One line for each attribute in which two versions of a contract differ. */
+    public static List<Message> between(Attributes before, Attributes now) {
+        return now.since(before).stream().map(edit -> line(edit, before, now)).toList();
+    }
+
+    private static Message line(Edit edit, Attributes before, Attributes now) {
+        boolean isNew = before.of(edit.column(), Attribute.TITLE).isUnset();
+        String column =
+                (isNew ? now : before).of(edit.column(), Attribute.TITLE).text();
+        if (edit.set() == Attribute.HEADER && (isNew || edit.isUnset())) {
+            return isNew
+                    ? Message.of("edit.added").with("column", column)
+                    : Message.of("edit.dropped").with("column", column);
+        }
+        Message change =
+                Message.of("common.about").with("subject", label(edit.set())).with("message", value(edit, now));
+        return edit.column().isEmpty()
+                ? change
+                : Message.of("edit.of-column").with("column", column).with("change", change);
+    }
+
+    /** What people call an attribute. */
+    public static Message label(Attribute attribute) {
+        return switch (attribute) {
+            case HEADER -> Message.of("edit.label.header");
+            case TITLE -> Message.of("edit.label.title");
+            case TYPE -> Message.of("edit.label.type");
+            case FORMAT -> Message.of("edit.label.format");
+            case REQUIRED -> Message.of("edit.label.required");
+            case MINIMUM -> Message.of("edit.label.minimum");
+            case MAXIMUM -> Message.of("edit.label.maximum");
+            case ALLOWED -> Message.of("edit.label.allowed");
+            case ALIASES -> Message.of("edit.label.aliases");
+            case FROM_SENDER -> Message.of("edit.label.from-sender");
+            case KEY -> Message.of("edit.label.key");
+            case SAME_KEY -> Message.of("edit.label.same-key");
+            case DELIVERY -> Message.of("edit.label.delivery");
+            case MONTH -> Message.of("edit.label.month");
+            case UNUSUAL -> Message.of("edit.label.unusual");
+            case SENDERS -> Message.of("edit.label.senders");
+            case EXPECTED -> Message.of("edit.label.expected");
+            case IGNORED_COLUMNS -> Message.of("edit.label.ignored-columns");
+            case INBOX_NAMES -> Message.of("edit.label.inbox-names");
+        };
+    }
+
+    /** The value of an attribute in a contract. */
+    public static Message value(Edit edit, Attributes contract) {
+        if (edit.isUnset()) {
+            return Message.of("edit.none");
+        }
+        JsonNode value = edit.to();
+        return switch (edit.set()) {
+            case HEADER, TITLE, FORMAT, ALLOWED, ALIASES, IGNORED_COLUMNS, INBOX_NAMES ->
+                Phrases.first(edit.texts(), MAX_NAMED);
+            case MINIMUM, MAXIMUM -> Message.of("edit.limit").with("limit", edit.text());
+            case REQUIRED, FROM_SENDER -> Message.of("edit.yes");
+            case TYPE, SAME_KEY, UNUSUAL -> choice(edit.text());
+            case KEY, DELIVERY, MONTH ->
+                Phrases.first(
+                        edit.texts().stream().map(contract.contract()::titleOf).toList(), MAX_NAMED);
+            case SENDERS -> Phrases.first(value.findValuesAsText("name"), MAX_NAMED);
+            case EXPECTED ->
+                Message.of("edit.expected")
+                        .with("every", choice(value.path("every").asText()))
+                        .with("days", value.path("days").asInt())
+                        .with("time", value.path("time").asText())
+                        .with("zone", value.path("zone").asText());
+        };
+    }
+
+    /** A type, or another of the fixed words that attributes have as values. */
+    public static Message choice(String word) {
+        Matcher decimal = DECIMAL.matcher(word);
+        if (decimal.matches()) {
+            int scale = Integer.parseInt(decimal.group(2));
+            return decimal.group(1).equals("18")
+                    ? Message.of("edit.choice.decimal").with("scale", scale)
+                    : Message.of("edit.choice.short-decimal")
+                            .with("scale", scale)
+                            .with("digits", Integer.parseInt(decimal.group(1)) - scale);
+        }
+        return switch (word) {
+            case "string" -> Message.of("edit.choice.string");
+            case "integer" -> Message.of("edit.choice.integer");
+            case "number" -> Message.of("edit.choice.number");
+            case "boolean" -> Message.of("edit.choice.boolean");
+            case "date" -> Message.of("edit.choice.date");
+            case "time" -> Message.of("edit.choice.time");
+            case "timestamp" -> Message.of("edit.choice.timestamp");
+            case "last" -> Message.of("edit.choice.last");
+            case "first" -> Message.of("edit.choice.first");
+            case "reject" -> Message.of("edit.choice.reject");
+            case "warn" -> Message.of("edit.choice.warn");
+            case "hold" -> Message.of("edit.choice.hold");
+            case "ignore" -> Message.of("edit.choice.ignore");
+            case "day" -> Message.of("edit.choice.day");
+            case "week" -> Message.of("edit.choice.week");
+            case "month" -> Message.of("edit.choice.month");
+
+            default -> Message.text(word);
+        };
+    }
+}

@@ -1,0 +1,77 @@
+package io.landfall.contract.edit;
+
+import io.landfall.contract.dataset.ContractProblem;
+import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Applies edits to a contract. */
+public final class Edits {
+    private static final Pattern COLUMN = Pattern.compile("schema\\[0]\\.properties\\[(\\d+)]");
+
+    private Edits() {}
+
+    /**
+     * Applies edits that belong together.
+     *
+     * @throws InvalidEditException if the contract can't have them
+     */
+    public static void apply(List<Edit> edits, ContractEditor editor) {
+        ColumnEdits columns = new ColumnEdits(editor);
+        DatasetEdits dataset = new DatasetEdits(editor);
+        for (Edit edit : edits.stream().sorted(Comparator.comparing(Edit::set)).toList()) {
+            switch (edit.set()) {
+                case HEADER -> columns.header(edit);
+                case TITLE ->
+                    ContractEditor.set(
+                            edit.column().isEmpty() ? editor.root() : editor.column(edit.column()),
+                            edit.column().isEmpty() ? "name" : "businessName",
+                            edit.text());
+                case TYPE -> columns.type(edit);
+                case FORMAT -> columns.format(edit);
+                case REQUIRED -> columns.required(editor.column(edit.column()), edit.isOn());
+                case MINIMUM, MAXIMUM -> columns.limit(edit);
+                case ALLOWED -> columns.allowed(editor.column(edit.column()), edit.texts());
+                case ALIASES -> columns.aliases(edit);
+                case FROM_SENDER ->
+                    editor.setProperty(editor.column(edit.column()), ColumnEdits.FROM_SENDER, edit.isOn() ? true : "");
+                case KEY -> columns.key(edit.texts());
+                case SAME_KEY -> dataset.publish("sameKey", edit.text());
+                case DELIVERY -> editor.setProperty(editor.root(), DatasetEdits.DELIVERY, edit.texts());
+                case MONTH -> dataset.month(edit.text());
+                case UNUSUAL -> editor.setProperty(editor.root(), DatasetEdits.UNUSUAL, edit.text());
+                case SENDERS -> dataset.senders(edit);
+                case EXPECTED -> dataset.expected(edit);
+                case IGNORED_COLUMNS -> editor.setProperty(editor.root(), DatasetEdits.IGNORED, edit.texts());
+                case INBOX_NAMES -> editor.setProperty(editor.root(), DatasetEdits.INBOX_NAMES, edit.texts());
+            }
+        }
+        columns.finish();
+        dataset.finish(columns.dropped());
+        try {
+            editor.contract();
+        } catch (InvalidContractException e) {
+            throw new InvalidEditException(Message.of("edit.invalid")
+                    .with(
+                            "problems",
+                            Phrases.first(
+                                    e.problems().stream()
+                                            .map(problem -> placed(problem, editor))
+                                            .toList(),
+                                    3)));
+        }
+    }
+
+    /** People don't see the document, so a column's title stands for line and path. */
+    private static String placed(ContractProblem problem, ContractEditor editor) {
+        Matcher column = COLUMN.matcher(problem.path());
+        return (column.lookingAt()
+                        ? ColumnEdits.title(editor.columns().get(Integer.parseInt(column.group(1))))
+                        : problem.path())
+                + ": " + problem.message();
+    }
+}

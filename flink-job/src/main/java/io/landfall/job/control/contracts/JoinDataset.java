@@ -1,0 +1,103 @@
+package io.landfall.job.control.contracts;
+
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.Attributes;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.draft.FileKind;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.config.JobContracts;
+import io.landfall.job.control.order.Answer;
+import io.landfall.job.control.order.Handler;
+import io.landfall.job.control.order.Order;
+import io.landfall.job.control.order.RefusedException;
+import io.landfall.job.landing.CommandLog;
+import io.landfall.job.landing.copy.MoveIntoFolder;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * {@code join}: moves the files of a proposal, or one file outside of all datasets, into an existing dataset. Its contract gets the
+ * edits that match their columns, and their name, so that later files follow by themselves.
+ */
+public final class JoinDataset implements Handler {
+    private final JobContracts contracts;
+    private final Hdfs hdfs;
+    private final CommandLog commands;
+    private final ContractChanges changes;
+    private final MoveIntoFolder inbox;
+
+    /** Paths below the inbox, kept once the contract is changed. */
+    private record Plan(List<String> files) {}
+
+    /** Takes its parts. */
+    public JoinDataset(JobContracts contracts, Hdfs hdfs, String inbox, Clock clock) {
+        this.contracts = contracts;
+        this.hdfs = hdfs;
+        this.commands = new CommandLog(hdfs);
+        this.changes = new ContractChanges(contracts, hdfs, clock);
+        this.inbox = new MoveIntoFolder(inbox);
+    }
+
+    @Override
+    public Answer carryOut(Order order) throws IOException, RefusedException {
+        Attributes target = new Attributes(changes.document(order));
+        Optional<Plan> before = commands.read(order.id(), "plan", Plan.class);
+        Plan plan = before.isPresent()
+                ? before.get()
+                : commands.keep(order.id(), "plan", prepare(order, target), Plan.class);
+        inbox.move(target.contract().dataset(), plan.files());
+        Optional<String> proposal = order.find(Argument.PROPOSAL);
+        if (proposal.isPresent()) {
+            hdfs.delete(Layout.draft(proposal.get()));
+        }
+        return Answer.done(Message.of("edit.joined")
+                .with("files", plan.files().size())
+                .with("dataset", target.contract().title()));
+    }
+
+    private Plan prepare(Order order, Attributes target) throws IOException, RefusedException {
+        Set<String> datasets = contracts.latest().byDataset().keySet();
+        List<String> files = candidates(order).stream()
+                .filter(inbox::has)
+                .filter(file -> !datasets.contains(file.split("/", 2)[0]))
+                .toList();
+        if (files.isEmpty()) {
+            throw new RefusedException(Message.of("edit.no-files"));
+        }
+        for (String file : files) {
+            if (inbox.has(target.contract().dataset() + "/" + file.substring(file.indexOf('/') + 1))) {
+                throw new RefusedException(Message.of("edit.name-taken")
+                        .with("file", file)
+                        .with("dataset", target.contract().title()));
+            }
+        }
+        List<Edit> edits = new ArrayList<>(ContractChanges.edits(order, target.contract()));
+        edits.add(target.adding(
+                "", Attribute.INBOX_NAMES, files.stream().map(FileKind::family).toList()));
+        changes.save(order, target, edits);
+        return new Plan(files);
+    }
+
+    private List<String> candidates(Order order) throws IOException, RefusedException {
+        Optional<String> proposal = order.find(Argument.PROPOSAL);
+        if (proposal.isEmpty()) {
+            return order.find(Argument.NAME).stream().toList();
+        }
+        List<String> files = new ArrayList<>(
+                new ProposedContracts(hdfs).required(proposal.get()).files());
+        files.addAll(inbox.filesIn(proposal.get()));
+        return files;
+    }
+
+    @Override
+    public boolean isLong() {
+        return true;
+    }
+}

@@ -1,0 +1,185 @@
+package io.landfall.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.edit.FileHints;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Part;
+import io.landfall.contract.store.ContractStore;
+import io.landfall.contract.store.ProposedContract;
+import io.landfall.engine.hdfs.Hdfs;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.apache.flink.test.junit5.MiniClusterExtension;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands by which the web page changes contracts, in the running job. */
+class EditedContractsTest {
+    @RegisterExtension
+    static final MiniClusterExtension FLINK = RunningJob.cluster();
+
+    @TempDir
+    static Path folder;
+
+    private static RunningJob job;
+    private static Hdfs hdfs;
+
+    @BeforeAll
+    static void startsTheJob() throws Exception {
+        Path datasets = Files.createDirectories(folder.resolve("datasets"));
+        for (String dataset : List.of("fruit", "nuts", "herbs")) {
+            Files.writeString(datasets.resolve(dataset + ".odcs.yaml"), """
+                    apiVersion: v3.1.0
+                    kind: DataContract
+                    id: %s
+                    version: 1.0.0
+                    status: active
+                    schema:
+                      - name: rows
+                        properties:
+                          - {name: item, logicalType: string, required: true}
+                          - {name: kilos, logicalType: integer, required: true}
+                    customProperties: [{property: landfall.reading, value: ask}]
+                    """.formatted(dataset));
+        }
+        job = RunningJob.start(folder, datasets, Duration.ofMillis(200), 1 << 20);
+        hdfs = Hdfs.connect(job.hdfs().root());
+    }
+
+    @AfterAll
+    static void stopsTheJob() throws Exception {
+        job.close();
+    }
+
+    @Test
+    void showsWhatAnEditDoesAndProcessesOlderAndWaitingFilesWithIt() throws Exception {
+        LedgerEntry narrow = send("fruit", "a.csv", "item,kilos\napple,2\npear,2.5\n");
+        assertThat(send("fruit", "b.csv", "item,weight\nplum,7\n").question()).isPresent();
+        assertThat(FileHints.widerTypes(List.of(narrow.firstRejects().get(0).coded())))
+                .containsEntry("kilos", "decimal(18,3)");
+        String changes =
+                json(Edit.of("kilos", Attribute.TYPE, "decimal(18,3)"), Edit.of("kilos", Attribute.ALIASES, "weight"));
+
+        assertThat(ask("try", "fruit", Map.of("changes", changes)))
+                .contains("3 decimal places", "1 would no longer be rejected", "b.csv, not stored so far: 1 of 1");
+        assertThat(inForce("fruit").sha256()).isEqualTo(narrow.contractSha256());
+        assertThat(ask("edit", "fruit", Map.of("changes", changes))).contains("saved");
+        ask("reprocess", "fruit", Map.of("olderContracts", "true", "withFailed", "true"));
+        assertThat(values("kilos", job.closed("fruit", "a.csv", 2))).containsExactly("2.000", "2.500");
+        assertThat(values("kilos", job.closed("fruit", "b.csv", 2))).containsExactly("7.000");
+
+        String seen = narrow.contractSha256();
+        assertThat(ask(
+                        "edit",
+                        "fruit",
+                        Map.of("contractSha256", seen, "changes", json(Edit.of("kilos", Attribute.ALIASES, "mass")))))
+                .contains("'Other headers' meanwhile");
+        assertThat(ask(
+                        "edit",
+                        "fruit",
+                        Map.of("contractSha256", seen, "changes", json(Edit.of("", Attribute.TITLE, "Fruit")))))
+                .contains("saved");
+        ask("revert", "fruit", Map.of("contractSha256", seen));
+        assertThat(inForce("fruit").sha256()).isEqualTo(seen);
+    }
+
+    @Test
+    void keepsANewColumnOfAllFilesThatHaveIt() throws Exception {
+        LedgerEntry first = send("nuts", "a.csv", "item,kilos,Мешков\nhazel,2,4\n");
+        send("nuts", "b.csv", "item,kilos,Мешков\npecan,3,5\n");
+
+        assertThat(ask("extend", "nuts", Map.of("fileId", first.file().fileId())))
+                .contains("Stored from now on: Мешков");
+        assertThat(values("meshkov + 1", job.closed("nuts", "a.csv", 2))).containsExactly("5");
+        assertThat(values("meshkov + 1", job.closed("nuts", "b.csv", 2))).containsExactly("6");
+    }
+
+    @Test
+    void leavesOutANewColumnAndStillReportsOthers() throws Exception {
+        LedgerEntry first = send("herbs", "a.csv", "item,kilos,clerk\nmint,2,x\n");
+
+        assertThat(ask("extend", "herbs", Map.of("fileId", first.file().fileId(), "leaveOut", "true")))
+                .contains("clerk");
+        assertThat(job.closed("herbs", "a.csv", 2).notes()).isEmpty();
+        assertThat(FileHints.unknownColumns(send("herbs", "b.csv", "item,kilos,Clerk,shelf\ndill,3,y,z\n")
+                        .codedNotes()))
+                .containsExactly("shelf");
+    }
+
+    @Test
+    void namesAnEditedProposalAndRemembersWhichFilesJoinIt() throws Exception {
+        propose("Тверь 2026-01.csv", "Книга,Выдач\nСказки,3\nСтихи,400\n", "tver");
+        assertThat(ask("edit", "tver", Map.of("changes", json(Edit.of("vydach", Attribute.MAXIMUM, "100")))))
+                .contains("saved");
+        assertThat(ask("propose", "tver", Map.of("rename", "vydach=loans"))).contains("1 of 2 rows");
+        assertThat(ask("accept", "tver", Map.of("title", "Книги"))).contains("knigi");
+        assertThat(values("loans", job.closed("knigi", "Тверь 2026-01.csv", 1))).containsExactly("3");
+        assertThat(inForce("knigi").title()).isEqualTo("Книги");
+
+        propose("Омск январь.csv", "КНИГА,Раз\nБасни,8\n", "omsk-yanvar");
+        assertThat(ask("match", "knigi", Map.of("proposal", "omsk-yanvar"))).isEqualTo("1 of 2 columns match");
+        assertThat(ask(
+                        "join",
+                        "knigi",
+                        Map.of("proposal", "omsk-yanvar", "changes", json(Edit.of("loans", Attribute.ALIASES, "Раз")))))
+                .contains("1 file is moved");
+        assertThat(values("loans", job.closed("knigi", "Омск январь.csv", 1))).containsExactly("8");
+        assertThat(hdfs.exists(Layout.draft("omsk-yanvar"))).isFalse();
+
+        job.drop("", "Омск февраль.csv", "КНИГА,Раз\nПьесы,9\n".getBytes(StandardCharsets.UTF_8));
+        assertThat(values("loans", job.closed("knigi", "Омск февраль.csv", 1))).containsExactly("9");
+        for (String name : List.of("knigi/Омск январь.csv", "./knigi/Омск январь.csv", "../datasets/nuts.odcs.yaml")) {
+            assertThat(ask("join", "nuts", Map.of("name", name))).startsWith("No such file");
+        }
+    }
+
+    private static void propose(String name, String rows, String proposal) throws Exception {
+        job.drop("", name, rows.getBytes(StandardCharsets.UTF_8));
+        RunningJob.await(
+                "the proposal " + proposal,
+                () -> hdfs.read(Layout.draft(proposal))
+                        .filter(json ->
+                                Json.read(json, ProposedContract.class).files().contains(name))
+                        .isPresent());
+    }
+
+    private static LedgerEntry send(String dataset, String name, String rows) throws Exception {
+        job.drop(dataset, name, rows.getBytes(StandardCharsets.UTF_8));
+        return job.closed(dataset, name, 1);
+    }
+
+    private static String ask(String verb, String dataset, Map<String, String> arguments) throws Exception {
+        Map<String, String> all = new HashMap<>(arguments);
+        all.put("dataset", dataset);
+        return job.ask(verb + "-" + UUID.randomUUID(), verb, all).message();
+    }
+
+    private static String json(Edit... edits) {
+        return Json.pretty(edits);
+    }
+
+    private static DatasetContract inForce(String dataset) throws IOException {
+        ContractStore store = new ContractStore(hdfs);
+        return store.contract(dataset, store.current().orElseThrow().contracts().getOrDefault(dataset, ""));
+    }
+
+    private static List<String> values(String term, LedgerEntry entry) throws Exception {
+        return RunningJob.query("SELECT " + term + " FROM " + job.parquet(entry, Part.Kind.CURATED) + " ORDER BY _row");
+    }
+}
