@@ -175,7 +175,10 @@ public final class RowScreen {
         }
         String[] cells = delimiter.split(row.raw(), -1);
         long blank = Stream.of(cells).filter(String::isBlank).count();
-        return blank > 1 || (blank == 1 && identifying.length <= 2) || TotalLabel.of(row.value()) != TotalLabel.NONE;
+        // An unlabelled total or a remark lacks most of the identifying cells.
+        return blank > Math.max(1, identifying.length / 2)
+                || (blank == 1 && identifying.length <= 2)
+                || TotalLabel.of(row.value()) != TotalLabel.NONE;
     }
 
     private boolean isLabelled(RejectedRow row) {
