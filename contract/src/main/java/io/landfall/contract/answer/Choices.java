@@ -9,7 +9,7 @@ public final class Choices {
     private static final int MAX_ARGUMENT_LENGTH = 500;
     private static final int MAX_CHOICES = 4;
     private static final int MAX_NAME_LENGTH = 400;
-    private static final int MAX_ROWS = 5;
+    private static final int MAX_ROWS = 18;
     private static final int MAX_COLUMNS = 20;
     private static final int MAX_CELL_LENGTH = 100;
 

@@ -23,6 +23,7 @@ public record Argument<T>(String key, Message meaning, String form, Function<Str
     public static final Argument<String> DATASET = text("dataset", Message.of("argument.dataset"), ANY);
     public static final Argument<String> FILE_ID = text("fileId", Message.of("argument.file-id"), ID);
     public static final Argument<String> NAME = text("name", Message.of("argument.name"), ANY);
+    public static final Argument<String> OTHER = text("other", Message.of("argument.other"), ANY);
     public static final Argument<LocalDate> FROM = day("from");
     public static final Argument<LocalDate> TO = day("to");
     public static final Argument<String> FILES = text("files", Message.of("argument.files"), ANY);

@@ -18,6 +18,7 @@ import static io.landfall.contract.command.Argument.LIST;
 import static io.landfall.contract.command.Argument.NAME;
 import static io.landfall.contract.command.Argument.OLDER;
 import static io.landfall.contract.command.Argument.OLDER_CONTRACTS;
+import static io.landfall.contract.command.Argument.OTHER;
 import static io.landfall.contract.command.Argument.PARALLELISM;
 import static io.landfall.contract.command.Argument.PROPOSAL;
 import static io.landfall.contract.command.Argument.QUESTION;
@@ -111,6 +112,7 @@ public enum Verb {
             CHAT,
             PAGE,
             CONFIRMED),
+    REPLACE(JOB, SENDER, Message.of("verb.replace"), List.of(DATASET, FILE_ID, OTHER), List.of(), TERMINAL, PAGE),
     REJECTS(
             JOB,
             VIEWER,

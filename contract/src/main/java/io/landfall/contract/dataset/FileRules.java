@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param rejected limit of quarantined rows
  * @param empty what happens to a file without rows ({@code landfall.emptyFile})
  * @param keys names of columns whose values no two rows of a file share ({@code unique}, {@code primaryKey})
+ * @param delivery names of the columns that identify a delivery, of which only the newest file counts ({@code landfall.delivery})
  */
 public record FileRules(
         UnexpectedColumns unexpected,
@@ -20,7 +21,8 @@ public record FileRules(
         long maxRows,
         Optional<RejectLimit> rejected,
         EmptyFile empty,
-        List<List<String>> keys) {
+        List<List<String>> keys,
+        List<String> delivery) {
 
     /** More rows of a file can't be checked for equal keys. */
     public static final long MOST_ROWS_WITH_KEYS = 5_000_000;
@@ -31,7 +33,19 @@ public record FileRules(
 
     /** Copies the lists. */
     public FileRules {
+        delivery = List.copyOf(delivery);
         keys = keys.stream().map(List::copyOf).toList();
+    }
+
+    /** The rules of release 1.0. */
+    public FileRules(
+            UnexpectedColumns unexpected,
+            long minRows,
+            long maxRows,
+            Optional<RejectLimit> rejected,
+            EmptyFile empty,
+            List<List<String>> keys) {
+        this(unexpected, minRows, maxRows, rejected, empty, keys, List.of());
     }
 
     /** Rules without keys. */

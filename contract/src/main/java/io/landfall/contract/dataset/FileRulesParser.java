@@ -14,14 +14,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Parses the rules for a file as a whole from {@code quality} of the table and two {@code landfall.…} properties. */
+/** Parses the rules for a file as a whole from {@code quality} of the table and some {@code landfall.…} properties. */
 final class FileRulesParser {
     private static final String UNEXPECTED_COLUMNS = "landfall.unexpectedColumns";
     private static final String EMPTY_FILE = "landfall.emptyFile";
+    private static final String DELIVERY = "landfall.delivery";
     private static final JsonPointer QUALITY = JsonPointer.compile("/schema/0/quality");
 
     /** The properties that are read here. */
-    static final Set<String> PROPERTIES = Set.of(UNEXPECTED_COLUMNS, EMPTY_FILE);
+    static final Set<String> PROPERTIES = Set.of(UNEXPECTED_COLUMNS, EMPTY_FILE, DELIVERY);
 
     private static final List<String> OPERATORS = List.of(
             "mustBe",
@@ -75,7 +76,24 @@ final class FileRulesParser {
                 declared.maxRows.orElse(Long.MAX_VALUE),
                 declared.rejected,
                 empty,
-                declared.keys());
+                declared.keys(),
+                declared.delivery(properties.value(DELIVERY)));
+    }
+
+    private List<String> delivery(JsonPointer place) {
+        List<String> columns = new ArrayList<>();
+        document.at(COLUMNS).forEach(column -> columns.add(column.path("name").asText()));
+        List<String> names = new ArrayList<>();
+        for (int i = 0; i < document.at(place).size(); i++) {
+            String name = document.text(place.appendIndex(i)).orElse("");
+            if (!columns.contains(name)) {
+                problems.value(
+                        place.appendIndex(i),
+                        MessageExcerpt.quoted(name) + " is no column of the schema" + NearestName.hint(name, columns));
+            }
+            names.add(name);
+        }
+        return names.stream().distinct().toList();
     }
 
     private List<List<String>> keys() {

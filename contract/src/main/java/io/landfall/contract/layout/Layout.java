@@ -119,6 +119,11 @@ public final class Layout {
         return folder + "/" + unit.dataset() + "/" + (unit.isOfMany() ? MANY + "/" : "") + unit.id();
     }
 
+    /** The sketches of the files of a unit; the units of a dataset are numbered from 0, without a gap. */
+    public static String sketches(String dataset, long number) {
+        return "content/" + dataset + "/sketches/" + number + ".json";
+    }
+
     /** Folder with what finds the files of a dataset's units of many files. */
     public static String index(String dataset) {
         return "index/" + dataset;

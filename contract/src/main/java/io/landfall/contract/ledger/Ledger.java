@@ -1,6 +1,7 @@
 package io.landfall.contract.ledger;
 
 import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry.Status;
@@ -9,9 +10,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,8 +144,35 @@ public final class Ledger {
                 }
             }
         }
+        followReplacements(newest);
         newest.keySet().removeIf(id -> !id.startsWith(fileId));
         return List.copyOf(newest.values());
+    }
+
+    /**
+     * A replacement stands in the ledger files of both files, and a reader may have met only one of them. Each side leads to the
+     * other, so that exactly one of the two counts.
+     */
+    private void followReplacements(Map<String, LedgerEntry> newest) throws IOException {
+        Deque<LedgerEntry> open = new ArrayDeque<>(newest.values());
+        while (!open.isEmpty()) {
+            LedgerEntry entry = open.remove();
+            Optional<Successor> unseen = entry.replacedBy().filter(other -> isNewer(other.file(), newest));
+            for (LedgerEntry other : unseen.isPresent()
+                    ? entries(new UnitRef(entry.file().dataset(), unseen.get().unit()))
+                            .orElse(List.of())
+                    : entry.replaces()) {
+                if (other.status().decides() && isNewer(other.file(), newest)) {
+                    newest.put(other.file().fileId(), other);
+                    open.add(other);
+                }
+            }
+        }
+    }
+
+    private static boolean isNewer(FileRef file, Map<String, LedgerEntry> newest) {
+        LedgerEntry known = newest.get(file.fileId());
+        return known == null || known.file().generation() < file.generation();
     }
 
     /** The entries of files that were sealed together with others; newer generations of them are not among these. */

@@ -48,6 +48,8 @@ import java.util.TreeMap;
  * @param layout how the file writes its table; empty if it was read as its contract declares
  * @param answers what people answered for this content of the file, by the ids of the questions
  * @param sender the name of its sender, if that is known
+ * @param replaces the entries that end the files which this one replaces; they hold as soon as this entry is written
+ * @param replacedBy the file that counts in its place, if that is why it is withdrawn
  */
 public record LedgerEntry(
         FileRef file,
@@ -80,7 +82,12 @@ public record LedgerEntry(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         Map<String, String> answers,
 
-        Optional<String> sender) {
+        Optional<String> sender,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<LedgerEntry> replaces,
+
+        Optional<Successor> replacedBy) {
     /** Key of the time in {@link #timings()} when the file was found to be complete in the inbox. */
     public static final String ARRIVED = "arrived";
 
@@ -96,6 +103,7 @@ public record LedgerEntry(
         firstRejects = List.copyOf(firstRejects);
         ranges = List.copyOf(ranges);
         steps = List.copyOf(steps);
+        replaces = List.copyOf(replaces);
         answers = Map.copyOf(answers);
         timings = Map.copyOf(timings);
         notes = notes.stream().map(UntrustedText::message).toList();
@@ -152,6 +160,8 @@ public record LedgerEntry(
                 List.of(),
                 Optional.empty(),
                 Map.of(),
+                Optional.empty(),
+                List.of(),
                 Optional.empty());
     }
 
@@ -165,7 +175,7 @@ public record LedgerEntry(
         DUPLICATE,
         /** It corrected rejected rows of other files, and has no rows of its own. */
         CORRECTION,
-        /** The file should not have come: no older generation counts. */
+        /** The file should not have come, or another replaced it: no older generation counts. */
         WITHDRAWN;
 
         /** Whether the rows of the file count by this entry or by none that is older. */
@@ -286,7 +296,9 @@ public record LedgerEntry(
                 texts.isEmpty() ? List.of() : codedNotes,
                 copy.isPresent() ? layout : Optional.empty(),
                 copy.isPresent() ? answers : Map.of(),
-                sender);
+                sender,
+                replaces,
+                replacedBy);
     }
 
     /** What this generation was closed with. The file waits for the answer as long as it has no newer generation. */
@@ -337,6 +349,8 @@ public record LedgerEntry(
         private Optional<TableLayout> layout = Optional.empty();
         private Map<String, String> answers = Map.of();
         private Optional<String> sender = Optional.empty();
+        private List<LedgerEntry> replaces = List.of();
+        private Optional<Successor> replacedBy = Optional.empty();
 
         private Builder(UnitRef unit, FileRef file) {
             this.unit = unit;
@@ -412,6 +426,21 @@ public record LedgerEntry(
         public Builder answers(Map<String, String> given) {
             answers = given;
             return this;
+        }
+
+        /** It takes the place of the files that these entries end. */
+        public Builder replaces(List<LedgerEntry> ended) {
+            replaces = ended;
+            return this;
+        }
+
+        /** Neither it nor an older generation counts, since another file does. */
+        public Builder replacedBy(Successor other) {
+            replacedBy = Optional.of(other);
+            notes = List.of(
+                    Message.of("replace.replaced").with("file", other.file().name()));
+            firstRejects = List.of();
+            return ranges(List.of()).withdrawn();
         }
 
         /** Who sent it. */
@@ -494,7 +523,9 @@ public record LedgerEntry(
                     notes,
                     layout,
                     answers,
-                    sender);
+                    sender,
+                    replaces,
+                    replacedBy);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.layout.Findings;
+import io.landfall.engine.likeness.RowSketch;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param failure why it fails, if its contract's SQL says so
  * @param warnings what its contract's SQL warns of
  * @param findings what its rows show, if its layout comes from head and tail
+ * @param sketch what identifies its rows
  */
 public record FileResult(
         FileRef file,
@@ -25,7 +27,8 @@ public record FileResult(
         List<RejectedLine> firstRejects,
         Optional<Failure> failure,
         List<Message> warnings,
-        Optional<Findings> findings) {
+        Optional<Findings> findings,
+        Optional<RowSketch> sketch) {
     /** Copies the lists. */
     public FileResult {
         ranges = List.copyOf(ranges);
@@ -40,7 +43,7 @@ public record FileResult(
             List<RejectedLine> firstRejects,
             Optional<Failure> failure,
             List<Message> warnings) {
-        this(file, ranges, firstRejects, failure, warnings, Optional.empty());
+        this(file, ranges, firstRejects, failure, warnings, Optional.empty(), Optional.empty());
     }
 
     /** The same with further findings. */
@@ -48,7 +51,19 @@ public record FileResult(
         Findings all = findings.orElse(Findings.NONE).plus(more.orElse(Findings.NONE));
         return all.equals(Findings.NONE)
                 ? this
-                : new FileResult(file, ranges, firstRejects, failure, warnings, Optional.of(all));
+                : new FileResult(file, ranges, firstRejects, failure, warnings, Optional.of(all), sketch);
+    }
+
+    /** The same with the sketch of further rows. */
+    public FileResult sketched(Optional<RowSketch> more) {
+        return new FileResult(
+                file,
+                ranges,
+                firstRejects,
+                failure,
+                warnings,
+                findings,
+                sketch.map(own -> more.map(own::plus).orElse(own)).or(() -> more));
     }
 
     /** Rows that no SQL went over. */

@@ -8,6 +8,7 @@ import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.engine.layout.Findings;
+import io.landfall.engine.likeness.SketchRows;
 import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.parsing.UnitSplit;
 import io.landfall.engine.storage.WriteBehind.PendingFile;
@@ -78,13 +79,15 @@ public final class StoredSplit {
     /** Ranges of a file. */
     private static final class StoredFile {
         private final FileRef file;
+        private final SketchRows sketch;
         private final List<StoredRange> ranges = new ArrayList<>();
         private final List<RejectedLine> firstRejects = new ArrayList<>();
         private @Nullable StoredRange open;
         private boolean isHeld;
         private Findings findings = Findings.NONE;
 
-        StoredFile(FileRef file) {
+        StoredFile(FileRef file, SketchRows sketch) {
+            this.sketch = sketch;
             this.file = file;
         }
 
@@ -109,12 +112,13 @@ public final class StoredSplit {
         RangeContext context = batch.context();
         StoredFile of = file;
         if (of == null) {
-            of = new StoredFile(context.file().file());
+            of = new StoredFile(context.file().file(), new SketchRows(context.contract()));
             file = of;
             files.add(of);
         }
         StoredRange range = of.range(context);
         of.findings = of.findings.plus(batch.findings());
+        of.sketch.add(batch);
         range.read += batch.rowsRead();
         range.skipped += batch.rowsSkipped();
         range.stored += batch.selected();
@@ -209,7 +213,9 @@ public final class StoredSplit {
             for (StoredRange range : of.ranges) {
                 ranges.add(result(range, of.isHeld ? over : good, bad));
             }
-            results.add(new FileResult(of.file, ranges, of.firstRejects).plus(Optional.of(of.findings)));
+            results.add(new FileResult(of.file, ranges, of.firstRejects)
+                    .plus(Optional.of(of.findings))
+                    .sketched(of.sketch.result()));
         }
         return results;
     }

@@ -26,6 +26,7 @@ import io.landfall.job.control.files.LandCollected;
 import io.landfall.job.control.files.ListRejects;
 import io.landfall.job.control.files.PauseDataset;
 import io.landfall.job.control.files.Proof;
+import io.landfall.job.control.files.ReplaceFile;
 import io.landfall.job.control.files.ReprocessFiles;
 import io.landfall.job.control.files.ResumeDataset;
 import io.landfall.job.control.files.SampleFile;
@@ -97,6 +98,7 @@ final class Control {
                     case INCLUDE -> new IncludeFiles(contracts, commands, answers, Path.of(settings.inbox()), clock);
                     case PAUSE -> new PauseDataset(contracts, hdfs, clock);
                     case RESUME -> new ResumeDataset(hdfs);
+                    case REPLACE -> new ReplaceFile(contracts, hdfs);
                     case FAIL -> new FailFile(contracts, hdfs, clock);
                     case CHECK -> new CheckContract(hdfs);
                     case TRY -> new TryContract(contracts, hdfs, settings.inbox(), clock);

@@ -21,6 +21,7 @@ import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.RecentManifests;
 import io.landfall.job.landing.history.FailUnit;
 import io.landfall.job.landing.history.WriteLedger;
+import io.landfall.job.sealing.replacement.Replacements;
 import io.landfall.job.storage.SplitDone;
 import java.io.IOException;
 import java.time.Clock;
@@ -49,7 +50,7 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
     private static final long serialVersionUID = 1L;
     private static final int FIRST = 3;
 
-    /** How long to wait until the next look at what SQL makes of a file. */
+    /** How long to wait until the next look at what SQL makes of a file, or at an earlier unit. */
     private static final long LOOK_AGAIN_MILLIS = 50;
 
     private final JobSettings settings;
@@ -58,6 +59,7 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
     private transient JudgeFiles files;
     private transient WriteLedger ledger;
     private transient FailUnit failing;
+    private transient Replacements replacements;
     private transient SqlInBackground sql;
 
     /** Seals below the root of these settings. */
@@ -76,6 +78,7 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
         files = new JudgeFiles(hdfs);
         ledger = new WriteLedger(hdfs, clock);
         failing = new FailUnit(hdfs, clock);
+        replacements = new Replacements(hdfs, ledger);
         sql = new SqlInBackground(hdfs, settings);
     }
 
@@ -129,23 +132,28 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
                 Manifest manifest = RecentManifests.read(hdfs, done.manifest());
                 DatasetContract contract = files.contract(manifest);
                 Map<String, FileResult> results = results(known);
+                if (!replacements.isReady(manifest, contract, results)) {
+                    lookAgain(context);
+                    return;
+                }
                 if (contract.sql().isPresent()) {
                     Optional<Map<String, FileResult>> computed = sql.results(manifest, contract, results);
                     if (computed.isEmpty()) {
-                        TimerService timers = context.timerService();
-                        timers.registerProcessingTimeTimer(timers.currentProcessingTime() + LOOK_AGAIN_MILLIS);
+                        lookAgain(context);
                         return;
                     }
                     computed.get()
                             .forEach((id, after) ->
                                     results.merge(id, after, (typed, any) -> after.plus(typed.findings())));
                 }
-                entries = ledger.write(done.unit(), files.entries(manifest, results));
+                List<LedgerEntry.Builder> judged = files.entries(manifest, results);
+                replacements.apply(manifest, contract, judged);
+                entries = ledger.write(done.unit(), judged);
                 if (contract.sql().isPresent()) {
                     removeTyped(known);
                 }
             } else {
-                ledger.leaveQueue(done.unit());
+                ledger.leaveQueue(done.unit(), before);
                 entries = before;
             }
         } catch (IOException | RuntimeException e) {
@@ -153,8 +161,14 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
             splits.clear();
             return;
         }
+        replacements.forget(done.unit());
         WriteLedger.events(entries).forEach(out::collect);
         splits.clear();
+    }
+
+    private void lookAgain(Context context) {
+        TimerService timers = context.timerService();
+        timers.registerProcessingTimeTimer(timers.currentProcessingTime() + LOOK_AGAIN_MILLIS);
     }
 
     /** Typed rows are of no use once SQL went over them. What a failure leaves of them here, the janitor removes. */
@@ -179,6 +193,7 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
     }
 
     private void fail(UnitRef unit, Failure why, Collector<StageEvent> out) throws IOException {
+        replacements.forget(unit);
         WriteLedger.events(failing.fail(unit, why)).forEach(out::collect);
     }
 
@@ -201,7 +216,9 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
         rejects.addAll(next.firstRejects());
         return new FileResult(first.file(), ranges, rejects.subList(0, Math.min(FIRST, rejects.size())))
                 .plus(first.findings())
-                .plus(next.findings());
+                .plus(next.findings())
+                .sketched(first.sketch())
+                .sketched(next.sketch());
     }
 
     private static StageEvent progress(SplitDone done, List<SplitDone> known) {

@@ -18,9 +18,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,11 +137,7 @@ public final class PublishLedger {
         try (LocalParts parts = new LocalParts(hdfs)) {
             PublishUnits units = new PublishUnits(target, of, parts, aside);
             for (String unit : unitsExcept(dataset, done)) {
-                // parts with rows that are no longer kept may be gone
-                List<LedgerEntry> entries = ledger.entries(new UnitRef(dataset, unit)).orElse(List.of()).stream()
-                        .filter(entry -> !entry.sealedAt().isBefore(kept))
-                        .toList();
-                published += units.publish(unit, entries) ? 1 : 0;
+                published += publish(new UnitRef(dataset, unit), units, done, kept);
             }
             refused.put(dataset, aside);
             target.finish(of, kept, parts);
@@ -152,19 +149,40 @@ public final class PublishLedger {
         return published;
     }
 
-    private List<String> unitsExcept(String dataset, Set<String> done) throws IOException, InterruptedException {
-        List<String> due = new ArrayList<>();
-        for (String folder : List.of(Layout.ledgerOfMany(dataset), Layout.ledger(dataset))) {
-            List<String> units = new ArrayList<>();
-            for (WebHdfs.Entry file : hdfs.list(folder)) {
-                String unit = file.name().replace(SUFFIX, "");
-                if (file.name().endsWith(SUFFIX) && UnitRef.isId(unit) && !done.contains(unit)) {
-                    units.add(unit);
-                }
-            }
-            Collections.sort(units);
-            due.addAll(units);
+    /** The end of a replaced file is never published before the file that replaces it. */
+    private int publish(UnitRef unit, PublishUnits units, Set<String> done, Instant kept)
+            throws IOException, InterruptedException, SQLException {
+        if (!done.add(unit.id())) {
+            return 0;
         }
-        return due;
+        // parts with rows that are no longer kept may be gone
+        List<LedgerEntry> entries = ledger.entries(unit).orElse(List.of()).stream()
+                .filter(entry -> !entry.sealedAt().isBefore(kept))
+                .toList();
+        int published = 0;
+        Map<String, LedgerEntry> byFile = new LinkedHashMap<>();
+        for (LedgerEntry entry : entries) {
+            byFile.put(entry.file().fileId(), entry);
+            if (entry.replacedBy().isPresent()) {
+                published += publish(
+                        new UnitRef(unit.dataset(), entry.replacedBy().get().unit()), units, done, kept);
+            }
+        }
+        entries.forEach(entry ->
+                entry.replaces().forEach(ended -> byFile.put(ended.file().fileId(), ended)));
+        return published + (units.publish(unit.id(), List.copyOf(byFile.values())) ? 1 : 0);
+    }
+
+    private List<String> unitsExcept(String dataset, Set<String> done) throws IOException, InterruptedException {
+        List<WebHdfs.Entry> due = new ArrayList<>(hdfs.list(Layout.ledger(dataset)));
+        due.addAll(hdfs.list(Layout.ledgerOfMany(dataset)));
+        // In the order of their seals, so that a target passes only through states that the ledger had.
+        return due.stream()
+                .filter(file -> file.name().endsWith(SUFFIX)
+                        && !done.contains(file.name().replace(SUFFIX, "")))
+                .sorted(Comparator.comparing(WebHdfs.Entry::modified).thenComparing(WebHdfs.Entry::name))
+                .map(file -> file.name().replace(SUFFIX, ""))
+                .filter(UnitRef::isId)
+                .toList();
     }
 }

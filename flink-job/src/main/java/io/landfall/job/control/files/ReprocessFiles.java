@@ -110,6 +110,17 @@ public final class ReprocessFiles implements Handler {
                         Message.of("reprocess.failed-by-hand").with("file", name));
             }
         }
+        Optional<LedgerEntry> replaced = generations
+                .of(chosen.dataset(), file)
+                .newest()
+                .filter(entry -> entry.replacedBy().isPresent());
+        if (replaced.isPresent() && commands.read(order.id(), file, Claim.class).isEmpty()) {
+            throw new RefusedException(Message.of("replace.undo-first")
+                    .with("file", replaced.get().file().name())
+                    .with(
+                            "other",
+                            replaced.get().replacedBy().orElseThrow().file().name()));
+        }
         String contract = contracts.of(chosen.dataset()).orElseThrow().sha256();
         return reprocess.claim(
                 chosen.dataset(),

@@ -57,7 +57,9 @@ public final class WithdrawFile implements Handler {
         String dataset = order.dataset(contracts);
         String fileId = order.required(Argument.FILE_ID);
         Optional<LedgerEntry> newest = history.of(dataset, fileId).newest();
-        if (newest.filter(entry -> entry.status() == Status.WITHDRAWN).isPresent()) {
+        if (newest.filter(entry ->
+                        entry.status() == Status.WITHDRAWN && entry.replacedBy().isEmpty())
+                .isPresent()) {
             return answer(
                     newest.get(),
                     Message.of("command.withdraw.before")

@@ -16,6 +16,7 @@ import io.landfall.job.landing.ClaimedFile;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.history.Reservations;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -167,6 +168,9 @@ public final class ReprocessFile {
                         .isPresent()) {
                     return claim.get();
                 }
+                if (new Reservations(hdfs).releaseUnused(dataset, fileId)) {
+                    continue;
+                }
                 throw new NotPossibleException(Message.of("reprocess.busy").with("file", name));
             }
             LedgerEntry source = choice.of(known);
@@ -210,7 +214,12 @@ public final class ReprocessFile {
         }
         for (int i = known.closed().size() - 1; i >= 0; i--) {
             LedgerEntry entry = known.closed().get(i);
-            boolean hasContent = entry.status() != Status.DUPLICATE && entry.status() != Status.WITHDRAWN;
+            boolean hasContent = entry.status() != Status.DUPLICATE
+                    && (entry.status() != Status.WITHDRAWN
+                            || (entry.raw().isPresent()
+                                    && known.closed().stream()
+                                            .noneMatch(other -> other.status() == Status.SEALED
+                                                    && other.sha256().equals(entry.sha256()))));
             if (hasContent && !entry.sha256().isEmpty() && hasContentOf(newest, entry)) {
                 if (entry.status() == Status.SEALED && entry.raw().isEmpty()) {
                     throw new NotPossibleException(Message.of("reprocess.erased")

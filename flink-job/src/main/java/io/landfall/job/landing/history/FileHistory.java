@@ -105,12 +105,14 @@ public final class FileHistory {
             return closed.isEmpty() ? Optional.empty() : Optional.of(closed.get(closed.size() - 1));
         }
 
+        /** The newest entry that is sealed or withdrawn. */
+        public Optional<LedgerEntry> deciding() {
+            return closed.stream().filter(entry -> entry.status().decides()).reduce((older, newer) -> newer);
+        }
+
         /** The entry by which the file's rows count. */
         public Optional<LedgerEntry> newestSealed() {
-            return closed.stream()
-                    .filter(entry -> entry.status().decides())
-                    .reduce((older, newer) -> newer)
-                    .filter(entry -> entry.status() == Status.SEALED);
+            return deciding().filter(entry -> entry.status() == Status.SEALED);
         }
     }
 
@@ -311,7 +313,7 @@ public final class FileHistory {
     }
 
     /** Whether a generation that was just claimed reads this content again. */
-    private boolean keepsContent(FileRef file, String sha256) throws IOException {
+    boolean keepsContent(FileRef file, String sha256) throws IOException {
         Optional<Claim> claim = LostFile.read(hdfs, Layout.claim(UnitRef.of(file)), Claim.class);
         Optional<LedgerEntry> content = claim.isPresent() ? source(claim.get()) : entry(file);
         return content.filter(entry ->

@@ -52,12 +52,23 @@ public final class WriteLedger {
         List<LedgerEntry> stands = written
                 ? entries
                 : hdfs.ledger().entries(unit).orElseThrow(() -> new FileNotFoundException(Layout.ledger(unit)));
-        leaveQueue(unit);
+        leaveQueue(unit, stands);
         return stands;
     }
 
-    /** Takes a sealed unit out of the queue. */
-    public void leaveQueue(UnitRef unit) throws IOException {
+    /** Gives the entries that end replaced files their own ledger files, where lookups by a file's id find them. */
+    public void endReplaced(List<LedgerEntry> sealed) throws IOException {
+        for (LedgerEntry entry : sealed) {
+            for (LedgerEntry ended : entry.replaces()) {
+                hdfs.writeNew(ended.path(), Ledger.lines(List.of(ended)));
+                hdfs.delete(Layout.claim(UnitRef.of(ended.file())));
+            }
+        }
+    }
+
+    /** Completes a unit that has these entries, and takes it out of the queue. */
+    public void leaveQueue(UnitRef unit, List<LedgerEntry> sealed) throws IOException {
+        endReplaced(sealed);
         hdfs.delete(Layout.queue(unit));
         hdfs.delete(Layout.claim(unit));
     }
@@ -65,20 +76,23 @@ public final class WriteLedger {
     /** The events of what came after the landing. */
     public static List<StageEvent> events(List<LedgerEntry> entries) {
         List<StageEvent> events = new ArrayList<>();
-        entries.forEach(entry -> events.addAll(LedgerEvents.sealed(entry)));
+        for (LedgerEntry entry : entries) {
+            events.addAll(LedgerEvents.sealed(entry));
+        }
+        entries.forEach(entry -> entry.replaces().forEach(ended -> events.addAll(LedgerEvents.sealed(ended))));
         return events;
     }
 
     /** All events of files that came again after their unit was sealed. */
     public List<StageEvent> again(Claim claim, List<LedgerEntry> sealed) throws IOException {
-        leaveQueue(claim.unit());
+        leaveQueue(claim.unit(), sealed);
         Set<String> files =
                 claim.files().stream().map(file -> file.file().key()).collect(Collectors.toSet());
         List<StageEvent> events = new ArrayList<>();
         for (LedgerEntry entry : sealed) {
             if (files.contains(entry.file().key())) {
                 LedgerEvents.landed(entry).ifPresent(events::add);
-                events.addAll(LedgerEvents.sealed(entry));
+                events.addAll(events(List.of(entry)));
             }
         }
         return events;

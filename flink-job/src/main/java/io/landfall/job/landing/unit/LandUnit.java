@@ -247,7 +247,8 @@ public final class LandUnit {
         hdfs.write(Layout.queue(manifest.unit()), Json.bytes(pointer));
         if (hdfs.exists(Layout.ledger(manifest.unit()))) {
             // sealed while it was landed a second time: a pointer behind the seal would stand in the queue for ever
-            ledger.leaveQueue(manifest.unit());
+            ledger.leaveQueue(
+                    manifest.unit(), hdfs.ledger().entries(manifest.unit()).orElse(List.of()));
         }
         return manifest.files().stream()
                 .filter(LandedFile::goesOn)

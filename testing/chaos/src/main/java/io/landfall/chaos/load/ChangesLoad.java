@@ -13,19 +13,23 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files that are corrected, repeated, spoiled, withdrawn and reprocessed. The table in PostgreSQL is compared with what it must have
- * again and again, value by value, and a reader looks all the while for files that are there half or twice.
+ * Files that are corrected, repeated, spoiled, replaced, withdrawn and reprocessed. The table in PostgreSQL is compared with what it must have
+ * again and again, value by value, and a reader looks all the while for files that are there half or twice, and
+ * for deliveries with two files or none.
  */
 public final class ChangesLoad implements Load {
     private static final String DATASET = "changes";
@@ -41,7 +45,9 @@ public final class ChangesLoad implements Load {
                 properties:
                   - {name: id, logicalType: integer, required: true}
                   - {name: value, logicalType: string}
+                  - {name: delivery, logicalType: integer}
             customProperties:
+              - {property: landfall.delivery, value: [delivery]}
               - {property: landfall.report, value: {form: data-quality, onSeal: false}}
             """;
     private static final int MOST_ROWS = 40;
@@ -65,6 +71,12 @@ public final class ChangesLoad implements Load {
     /** The generations that reprocessed files had. */
     private final Map<String, Integer> generations = new TreeMap<>();
 
+    /** The delivery of each version: the number of its first one. */
+    private final Map<Integer, Integer> deliveries = new HashMap<>();
+
+    /** Deliveries that were seen in PostgreSQL and were not withdrawn since. */
+    private final Set<String> present = ConcurrentHashMap.newKeySet();
+
     private final Map<Change, Integer> done = new EnumMap<>(Change.class);
     private @Nullable ConstantReader reader;
     private String difference = "";
@@ -77,6 +89,7 @@ public final class ChangesLoad implements Load {
         CORRECTED,
         DUPLICATE,
         FAILED,
+        REPLACED,
         WITHDRAWN,
         REPROCESSED
     }
@@ -105,7 +118,7 @@ public final class ChangesLoad implements Load {
     @Override
     public void feed(int part, int parts) throws IOException, InterruptedException, SQLException {
         if (reader == null) {
-            reader = new ConstantReader(system.system().settings(), DATASET);
+            reader = new ConstantReader(system.system().settings(), this::torn);
         }
         int until = (int) ((long) changes * (part + 1) / parts);
         while (changed < until && difference.isEmpty()) {
@@ -126,6 +139,8 @@ public final class ChangesLoad implements Load {
         String fresh = "file-" + ++versions + ".csv";
         String name = needsFile && !unchanged.isEmpty() ? unchanged.remove(unchanged.size() - 1) : fresh;
         done.merge(change, 1, Integer::sum);
+        int delivery = deliveries.getOrDefault(settled.getOrDefault(name, 0), versions);
+        deliveries.put(versions, delivery);
         switch (change) {
             case ARRIVED, CORRECTED -> {
                 system.drop(DATASET, name, rows("id,value", versions));
@@ -133,7 +148,13 @@ public final class ChangesLoad implements Load {
             }
             case DUPLICATE -> system.drop(DATASET, fresh, rows("id,value", settled.getOrDefault(name, 0)));
             case FAILED -> system.drop(DATASET, name, rows("value,other", versions));
+            case REPLACED -> {
+                system.drop(DATASET, fresh, rows("id,value", versions));
+                current.remove(name);
+                current.put(fresh, versions);
+            }
             case WITHDRAWN -> {
+                present.remove(String.valueOf(delivery));
                 command("withdraw", name, Map.of("reason", "a failure test"));
                 current.remove(name);
             }
@@ -148,6 +169,7 @@ public final class ChangesLoad implements Load {
         difference = await();
         generations.clear();
         settled = Map.copyOf(current);
+        settled.values().forEach(version -> present.add(String.valueOf(deliveries.get(version))));
         unchanged.clear();
         unchanged.addAll(current.keySet());
         Collections.shuffle(unchanged, random);
@@ -221,8 +243,25 @@ public final class ChangesLoad implements Load {
         return rows;
     }
 
-    private static String rows(String header, int version) {
-        return header + "\n" + String.join("\n", values(version)) + "\n";
+    private String rows(String header, int version) {
+        String end = "," + deliveries.get(version) + "\n";
+        return header + ",delivery\n" + String.join(end, values(version)) + end;
+    }
+
+    /** What a reader must never see. */
+    private List<String> torn(PublishedRows rows) throws SQLException {
+        List<String> torn = new ArrayList<>(rows.torn(DATASET));
+        Set<String> expected = Set.copyOf(present);
+        if (!expected.isEmpty()) {
+            List<String> seen = rows.texts("SELECT delivery FROM landfall.changes GROUP BY delivery, _file");
+            for (String delivery : expected) {
+                int files = Collections.frequency(seen, delivery);
+                if (files != 1 && present.contains(delivery)) {
+                    torn.add("delivery " + delivery + " has " + files + " files");
+                }
+            }
+        }
+        return torn;
     }
 
     /** Gives a command until it is done; by its id the job knows one that it has carried out already. */

@@ -12,16 +12,21 @@ public final class ConstantReader implements AutoCloseable {
     private static final long PAUSE_MILLIS = 100;
 
     private final LocalSettings settings;
-    private final String datasets;
+    private final Check check;
     private final Thread thread = new Thread(this::look, "constant reader");
     private final AtomicInteger looks = new AtomicInteger();
     private volatile List<String> torn = List.of();
 
-    public ConstantReader(LocalSettings settings, String datasets) {
-        this.datasets = datasets;
+    public ConstantReader(LocalSettings settings, Check check) {
+        this.check = check;
         this.settings = settings;
         thread.setDaemon(true);
         thread.start();
+    }
+
+    /** Lists what is wrong at one moment. */
+    public interface Check {
+        List<String> torn(PublishedRows rows) throws SQLException;
     }
 
     /** How often it saw the tables. */
@@ -38,7 +43,7 @@ public final class ConstantReader implements AutoCloseable {
         while (!Thread.currentThread().isInterrupted()) {
             try (PublishedRows rows = PublishedRows.of(settings)) {
                 while (torn.isEmpty()) {
-                    torn = rows.torn(datasets);
+                    torn = check.torn(rows);
                     looks.incrementAndGet();
                     TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
                 }

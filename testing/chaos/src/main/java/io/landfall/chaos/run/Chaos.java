@@ -145,7 +145,7 @@ public final class Chaos {
         Summary summary = new Summary(terminal, plan);
         Optional<ConstantReader> reader = order.bad().isPresent()
                 ? Optional.empty()
-                : Optional.of(new ConstantReader(system.system().settings(), PublishedRows.ALL));
+                : Optional.of(new ConstantReader(system.system().settings(), rows -> rows.torn(PublishedRows.ALL)));
         RunRecord story = play(plan, system, progress, summary);
         progress.print("checking every row and event");
         Findings findings;

@@ -1,0 +1,130 @@
+package io.landfall.job.sealing.replacement;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.likeness.RowDifference;
+import io.landfall.engine.likeness.SketchRows;
+import io.landfall.engine.storage.ReadSample;
+import io.landfall.engine.storage.SampleRows;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Compares the stored rows of two files, within a limit for one unit, since other units wait meanwhile. */
+final class CompareFiles {
+    private static final long MAX_VALUES = 1_000_000;
+    private static final int MAX_COMPARISONS = 20;
+
+    private final Hdfs hdfs;
+    private final DatasetContract contract;
+    private long values;
+    private int comparisons;
+
+    CompareFiles(Hdfs hdfs, DatasetContract contract) {
+        this.hdfs = hdfs;
+        this.contract = contract;
+    }
+
+    Comparison compare(LedgerEntry earlier, LedgerEntry file) throws IOException {
+        long needed = (earlier.rows().stored() + file.rows().stored())
+                * contract.columns().size();
+        if (values + needed > MAX_VALUES || comparisons >= MAX_COMPARISONS) {
+            return new Comparison(earlier, file, List.of(), Optional.empty(), List.of());
+        }
+        values += needed;
+        comparisons++;
+        SampleRows before =
+                new ReadSample(hdfs).read(earlier.parts(Part.Kind.CURATED), earlier.file(), contract, Long.MAX_VALUE);
+        SampleRows after =
+                new ReadSample(hdfs).read(file.parts(Part.Kind.CURATED), file.file(), contract, Long.MAX_VALUE);
+        List<Column> columns = contract.columns().stream()
+                .filter(column ->
+                        before.names().contains(column.name()) && after.names().contains(column.name()))
+                .toList();
+        if (columns.isEmpty()) {
+            return new Comparison(earlier, file, List.of(), Optional.empty(), List.of());
+        }
+        List<String> names = columns.stream().map(Column::name).toList();
+        List<Integer> key =
+                SketchRows.keyOf(contract).stream().map(names::indexOf).toList();
+        List<List<String>> old = rows(before, columns);
+        List<List<String>> now = rows(after, columns);
+        List<Message> sums = new ArrayList<>();
+        for (int i = 0; i < columns.size(); i++) {
+            if (!key.contains(i) && isNumber(before, columns.get(i)) && isNumber(after, columns.get(i))) {
+                change(columns.get(i), sum(old, i), sum(now, i)).ifPresent(sums::add);
+            }
+        }
+        return new Comparison(
+                earlier,
+                file,
+                columns,
+                Optional.of(RowDifference.of(old, now, key.contains(-1) ? List.of() : key)),
+                sums);
+    }
+
+    private static List<List<String>> rows(SampleRows stored, List<Column> columns) {
+        List<Function<List<Optional<String>>, String>> cells = new ArrayList<>();
+        for (Column column : columns) {
+            int place = stored.names().indexOf(column.name());
+            boolean isNumber = isNumber(stored, column);
+            cells.add(row -> row.get(place)
+                    .map(text -> isNumber && isFinite(text)
+                            ? scaled(new BigDecimal(text), column).toPlainString()
+                            : text)
+                    .orElse(""));
+        }
+        return stored.kept().stream()
+                .map(row -> cells.stream().map(cell -> cell.apply(row)).toList())
+                .toList();
+    }
+
+    /** By the part, since the earlier file may be of another contract. */
+    private static boolean isNumber(SampleRows stored, Column column) {
+        return Set.of("integer", "decimal", "number")
+                .contains(stored.types().get(stored.names().indexOf(column.name())));
+    }
+
+    private static boolean isFinite(String number) {
+        return !number.isEmpty() && Character.isDigit(number.charAt(number.length() - 1));
+    }
+
+    private static BigDecimal scaled(BigDecimal number, Column column) {
+        BigDecimal shortest = (column.type() instanceof ColumnType.Float64 ? number.round(new MathContext(15)) : number)
+                .stripTrailingZeros();
+        return shortest.setScale(
+                Math.max(shortest.scale(), column.type() instanceof ColumnType.Decimal decimal ? decimal.scale() : 0),
+                RoundingMode.UNNECESSARY);
+    }
+
+    private static BigDecimal sum(List<List<String>> rows, int column) {
+        return rows.stream()
+                .map(row -> row.get(column))
+                .filter(CompareFiles::isFinite)
+                .map(BigDecimal::new)
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+
+    private static Optional<Message> change(Column column, BigDecimal before, BigDecimal after) {
+        BigDecimal change = after.subtract(before);
+        return change.signum() == 0
+                ? Optional.empty()
+                : Optional.of(Message.of("replace.sum")
+                        .with("column", column.title())
+                        .with("before", before)
+                        .with("after", after)
+                        .with("sign", change.signum() > 0 ? "+" : "−")
+                        .with("change", change.abs()));
+    }
+}
