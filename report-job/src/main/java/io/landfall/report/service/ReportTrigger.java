@@ -1,5 +1,6 @@
 package io.landfall.report.service;
 
+import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
@@ -42,7 +43,9 @@ sealed interface ReportTrigger {
                     : new OnSeal(new ReportScope.FileReport(sealed.file()));
         }
         if (event.data() instanceof FileWithdrawn withdrawn) {
-            return new Withdrawn(withdrawn);
+            // Reports with the rows of a replaced file stay: they may be signed, and are revised like those of a
+            // corrected file.
+            return Replacing.successor(withdrawn.coded()).isPresent() ? new Nothing() : new Withdrawn(withdrawn);
         }
         if (event.data() instanceof Command command) {
             Map<String, String> arguments = command.arguments();
