@@ -66,7 +66,7 @@
     @endif
     <table>
       @for(FileView.Rejects rejects : file.rejects())
-        <tr><td class="number">${texts.number(rejects.rows())}</td><td><code>${rejects.column()}</code></td><td>${texts.name("rule", rejects.rule())}</td></tr>
+        <tr><td class="number">${texts.number(rejects.rows())}</td><td><bdi>${rejects.column()}</bdi></td><td>${texts.name("rule", rejects.rule())}</td></tr>
       @endfor
     </table>
     @if(!file.firstRejects().isEmpty())

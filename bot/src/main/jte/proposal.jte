@@ -56,7 +56,7 @@
     </ul>
   @endif
   <h2>${texts.get("proposal.rows")}</h2>
-  @template.table(texts = texts, sample = proposed.sample())
+  @template.table(texts = texts, sample = proposed.sample(), titles = contract::titleOf)
   <h2>${texts.get("columns")}</h2>
   @template.columns(texts = texts, values = values)
   @if(!proposed.edits().isEmpty())

@@ -1,20 +1,22 @@
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.ledger.TableSample
 @import java.util.List
+@import java.util.function.UnaryOperator
 @param Texts texts
 @param TableSample sample
+@param UnaryOperator<String> titles
 <div class="wide" tabindex="0" role="region" aria-label="${texts.get("rows.first")}">
   <table class="sample">
     <thead>
       <tr>
         @for(TableSample.Column column : sample.columns())
-          <th scope="col">${column.name()}</th>
+          <th scope="col"><bdi>${titles.apply(column.name())}</bdi></th>
         @endfor
       </tr>
       <tr class="profile">
         @for(TableSample.Column column : sample.columns())
           <td>
-            @if(!column.least().equals(column.most()))<span>${column.least()} … ${column.most()}</span>@endif
+            @if(!column.least().equals(column.most()))<span>${texts.cell(column.least())} … ${texts.cell(column.most())}</span>@endif
             @if(column.different() == 1)
               <span>${texts.get("rows.same")}</span>
             @elseif(column.different() > 0)
@@ -28,8 +30,8 @@
     <tbody>
       @for(List<String> row : sample.rows())
         <tr>
-          @for(String value : row)
-            <td><bdi>${value}</bdi></td>
+          @for(int i = 0; i < row.size(); i++)
+            <td><bdi>${sample.columns().get(i).least().isEmpty() ? row.get(i) : texts.cell(row.get(i))}</bdi></td>
           @endfor
         </tr>
       @endfor

@@ -32,7 +32,7 @@
         <table class="sample">
           <thead><tr>
             @for(int i = 0; i < answer.get().names().size(); i++)
-              <th scope="col" class="${answer.get().numbers().get(i) ? "number" : ""}">${answer.get().names().get(i)}</th>
+              <th scope="col" class="${answer.get().numbers().get(i) ? "number" : ""}">@if(answer.get().titles().get(i).isEmpty())${answer.get().names().get(i)}@else<bdi>${answer.get().titles().get(i)}</bdi><br><small>${answer.get().names().get(i)}</small>@endif</th>
             @endfor
           </tr></thead>
           <tbody>

@@ -161,7 +161,7 @@ final class Bot implements AutoCloseable {
         this.changes = new PageChanges(clock);
         this.webCommands = new WebCommands(database, events, records, clock);
         this.hdfs = WebHdfsFiles.at(settings.webHdfs(), settings.hdfs());
-        this.watchDatasets = new WatchDatasets(database, hdfs, events, files, clock);
+        this.watchDatasets = new WatchDatasets(database, datasets, hdfs, events, files, clock);
 
         this.fileNotifier =
                 new FileNotifier(files, digests, questions, datasets, chats, messages, settings.eraseAfter());
@@ -192,7 +192,7 @@ final class Bot implements AutoCloseable {
         List<ButtonAction> buttons = new ArrayList<>(List.of(
                 sentFiles,
                 rejectsButton,
-                new DetailsButton(files, messages),
+                new DetailsButton(files, datasets, messages),
                 new FileReportButton(files, reports, deliveries),
                 FileCommandButton.again(files, pending, messages),
                 FileCommandButton.include(files, pending, messages),
@@ -210,7 +210,7 @@ final class Bot implements AutoCloseable {
                 webCommands,
                 Pages.language(),
                 new FilePages(database, files, questions, datasets, reports, webCommands, settings.eraseAfter()),
-                new SamplePages(webCommands, hdfs),
+                new SamplePages(webCommands, hdfs, datasets),
                 new RejectPages(webCommands, hdfs),
                 new Uploads(inbox, webCommands),
                 new DatasetPages(database, datasets, paused, hdfs, webCommands),
@@ -318,7 +318,7 @@ final class Bot implements AutoCloseable {
         work("mail", mails::sendNext);
         work("digests", digests::showChanged);
         work("waiting-files", waitingFiles::check);
-        work("schedules", watchDatasets::look);
+        workers.add(BackgroundWorker.start("schedules", datasets.changes(), watchDatasets::look));
         work("forget-updates", answerUpdates::forgetOld);
         work("forget-events", takeEvents::forgetOld);
     }

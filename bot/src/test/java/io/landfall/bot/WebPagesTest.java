@@ -8,7 +8,9 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.FileReading;
+import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.store.ContractSet;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,6 +19,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,6 +85,39 @@ class WebPagesTest {
                 .contains("&lt;b&gt;date&lt;/b&gt;")
                 .doesNotContain("<b>date");
         assertThat(get("/files/none").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void showsHeadersAsInTheFileAndValuesAsTheReaderWritesThem() throws Exception {
+        FileRef file = TestEvents.file("weather.csv");
+        hdfs.write(
+                Layout.contractSet(1),
+                new ContractSet(1, Instant.EPOCH, "a test", List.of(), Map.of(file.dataset(), "a"), Optional.empty()));
+        hdfs.write(Layout.contract(file.dataset(), "a"), """
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: %s
+                version: 1.0.0
+                status: active
+                schema: [{name: rows, properties: [{name: precipitation, physicalName: Осадки <мм>, logicalType: number}]}]
+                """.formatted(file.dataset()));
+        hdfs.write(
+                Layout.sample(file),
+                new TableSample(
+                        List.of(
+                                new TableSample.Column("precipitation", 0, 1, "3.5", "3.5"),
+                                new TableSample.Column("day", 0, 1, "2026-02-01", "2026-02-01"),
+                                new TableSample.Column("code", 0, 1, "", "")),
+                        List.of(List.of("3.5", "2026-02-01", "1.10")),
+                        1));
+        bot.bot.watchDatasets().look();
+        bot.take(TestEvents.wholeWay(file));
+
+        assertThat(get("/files/" + file.key()).body()).contains(">Осадки &lt;мм&gt;<");
+        assertThat(get("/rows/" + file.dataset() + "/" + file.fileId() + "/1", "Accept-Language", "ru")
+                        .body())
+                .contains(">Осадки &lt;мм&gt;<", ">3,5<", ">01.02.2026<", ">1.10<")
+                .doesNotContain("precipitation");
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.landfall.bot.dataset;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.event.EventReaction;
+import io.landfall.bot.worker.Signal;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.Dataset;
 import io.landfall.contract.event.EventData.DatasetsChanged;
 import io.landfall.contract.event.StageEvent;
@@ -11,10 +13,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The datasets that have a contract, by the newest event that names them. */
 public final class Datasets implements EventReaction {
+    private final Signal changes = new Signal();
     private volatile Known known;
+    private volatile List<DatasetContract> contracts = List.of();
 
     /** Reads what was known before. */
     public Datasets(Database database) {
@@ -37,6 +42,7 @@ public final class Datasets implements EventReaction {
                     "insert into known_datasets (body) values (?)",
                     new String(Json.bytes(now), StandardCharsets.UTF_8));
             known = now;
+            changes.raise();
         }
     }
 
@@ -53,6 +59,28 @@ public final class Datasets implements EventReaction {
                 .map(Dataset::title)
                 .findFirst()
                 .orElse(dataset);
+    }
+
+    /** Raised when other contracts are in force. */
+    public Signal changes() {
+        return changes;
+    }
+
+    /** Takes the contracts in force. They are read in the background, so that no message waits for HDFS. */
+    public void follow(List<DatasetContract> inForce) {
+        contracts = List.copyOf(inForce);
+    }
+
+    /** The contract of a dataset, once it was read. */
+    public Optional<DatasetContract> contract(String dataset) {
+        return contracts.stream()
+                .filter(contract -> contract.dataset().equals(dataset))
+                .findFirst();
+    }
+
+    /** Returns what people call a column, by its name; external text. */
+    public UnaryOperator<String> columnTitles(String dataset) {
+        return name -> contract(dataset).map(contract -> contract.titleOf(name)).orElse(name);
     }
 
     /** The dataset of this name, if there is one. */

@@ -34,7 +34,7 @@ public final class BotDeploymentsCommand implements BotCommand {
             text.say("deployments.none");
         }
         for (Deployments.Ended ended : newest) {
-            text.text(DeploymentNotifier.mark(ended.step().step()) + " " + Texts.moment(ended.at()) + " ")
+            text.text(DeploymentNotifier.mark(ended.step().step()) + " " + texts.moment(ended.at()) + " ")
                     .bold(texts.name("verb", ended.step().verb()))
                     .text(", " + texts.duration(Duration.ofMillis(ended.step().millis())))
                     .line();

@@ -3,6 +3,7 @@ package io.landfall.bot.file;
 import io.landfall.bot.command.ButtonAction;
 import io.landfall.bot.command.ButtonCall;
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.MessageRequest;
 import io.landfall.bot.outgoing.OutgoingMessages;
@@ -13,10 +14,12 @@ public final class DetailsButton implements ButtonAction {
     static final String WORD = "details";
 
     private final FileStates files;
+    private final Datasets datasets;
     private final OutgoingMessages messages;
 
     /** Takes its parts. */
-    public DetailsButton(FileStates files, OutgoingMessages messages) {
+    public DetailsButton(FileStates files, Datasets datasets, OutgoingMessages messages) {
+        this.datasets = datasets;
         this.files = files;
         this.messages = messages;
     }
@@ -38,7 +41,10 @@ public final class DetailsButton implements ButtonAction {
                         "answer:" + press.key(),
                         press.chatId(),
                         new Content.Text(
-                                DetailsText.of(state.get(), press.texts()),
+                                DetailsText.of(
+                                        state.get(),
+                                        datasets.columnTitles(state.get().file().dataset()),
+                                        press.texts()),
                                 FileText.answerButtons(state.get(), press.texts()),
                                 false),
                         Optional.of(press.messageKey())));

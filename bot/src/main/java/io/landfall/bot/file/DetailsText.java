@@ -6,6 +6,7 @@ import io.landfall.contract.ledger.FileReading;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** All that is known of a file, for those who look into it. */
 final class DetailsText {
@@ -14,7 +15,7 @@ final class DetailsText {
 
     private DetailsText() {}
 
-    static String of(FileState state, Texts texts) {
+    static String of(FileState state, UnaryOperator<String> titles, Texts texts) {
         HtmlText text =
                 new HtmlText(texts).text("🔎 ").name(state.file().name()).line();
         text.line();
@@ -28,7 +29,7 @@ final class DetailsText {
                 });
         if (!state.rejects().isEmpty()) {
             text.line().bold(texts.get("rejects")).line();
-            RuleText.write(text, state.rejects(), MOST_RULES, texts);
+            RuleText.write(text, state.rejects(), titles, MOST_RULES, texts);
         }
         if (!state.notes().isEmpty()) {
             text.line().bold(texts.get("notes")).line();
@@ -75,7 +76,7 @@ final class DetailsText {
                 if (before.isPresent()) {
                     text.say("details.after", done, texts.duration(Duration.between(before.get(), reached.get())));
                 } else {
-                    text.say("details.at", done, Texts.moment(reached.get()));
+                    text.say("details.at", done, texts.moment(reached.get()));
                 }
                 text.line();
                 before = reached;

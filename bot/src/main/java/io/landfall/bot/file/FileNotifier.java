@@ -99,7 +99,12 @@ public final class FileNotifier implements EventReaction {
                     transaction,
                     key,
                     chatId,
-                    FileText.of(state, datasets.title(state.file().dataset()), eraseAfter, texts));
+                    FileText.of(
+                            state,
+                            datasets.title(state.file().dataset()),
+                            datasets.columnTitles(state.file().dataset()),
+                            eraseAfter,
+                            texts));
             if (state.withdrawn().isPresent()) {
                 messages.changeAnswers(transaction, key, Content.Text.of(texts.get("file.withdrawn")));
             }

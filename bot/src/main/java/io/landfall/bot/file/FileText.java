@@ -12,6 +12,7 @@ import io.landfall.contract.message.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** The message of a file, made of nothing but its state: the same state always gives the same message. */
 final class FileText {
@@ -24,9 +25,11 @@ final class FileText {
      * The message as it should look now.
      *
      * @param dataset what people call the file's dataset
+     * @param titles what they call its columns
      * @param eraseAfter how long the copies of a withdrawn file stay
      */
-    static Content.Text of(FileState state, String dataset, Duration eraseAfter, Texts texts) {
+    static Content.Text of(
+            FileState state, String dataset, UnaryOperator<String> titles, Duration eraseAfter, Texts texts) {
         HtmlText text = new HtmlText(texts);
         writeTitle(text, state, dataset, texts);
         if (state.withdrawn().isPresent()) {
@@ -51,7 +54,7 @@ final class FileText {
         } else if (state.waitsFor().isPresent()) {
             writeSaid(text.line(), "file.waits", state.waitsFor().get());
         }
-        state.rows().ifPresent(rows -> writeRows(text, state, rows, texts));
+        state.rows().ifPresent(rows -> writeRows(text, state, titles, rows, texts));
         if (state.hasNoStoredRow()) {
             text.line()
                     .say("file.no-rows")
@@ -168,7 +171,8 @@ final class FileText {
         text.line();
     }
 
-    private static void writeRows(HtmlText text, FileState state, RowCounts rows, Texts texts) {
+    private static void writeRows(
+            HtmlText text, FileState state, UnaryOperator<String> titles, RowCounts rows, Texts texts) {
         text.line().say("file.read", rows.read());
         text.line().text("   ").say("file.stored", rows.stored());
         if (rows.skipped() > 0) {
@@ -181,7 +185,7 @@ final class FileText {
         text.line().say("why-rejected").line();
         List<RejectedLine> first = state.firstRejects();
         if (first.size() < rows.quarantined()) {
-            RuleText.write(text, state.rejects(), MOST_RULES, texts);
+            RuleText.write(text, state.rejects(), titles, MOST_RULES, texts);
         }
         for (RejectedLine row : first) {
             text.text("   ");

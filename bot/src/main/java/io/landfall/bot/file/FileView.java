@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -75,7 +76,10 @@ public record FileView(
                 state.rejects().entrySet().stream()
                         .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
                                 .thenComparing(Map.Entry.comparingByKey()))
-                        .map(rule -> rejects(rule.getKey(), rule.getValue()))
+                        .map(rule -> rejects(
+                                rule.getKey(),
+                                datasets.columnTitles(state.file().dataset()),
+                                rule.getValue()))
                         .toList(),
                 state.firstRejects(),
                 state.landed().map(EventData.FileLanded::sha256).orElse(""),
@@ -103,9 +107,9 @@ public record FileView(
         return changes.isEmpty() ? texts.get("changed.nothing") : String.join(", ", changes);
     }
 
-    private static Rejects rejects(String key, long rows) {
+    private static Rejects rejects(String key, UnaryOperator<String> titles, long rows) {
         int colon = key.lastIndexOf(':');
-        return new Rejects(key.substring(0, Math.max(0, colon)), key.substring(colon + 1), rows);
+        return new Rejects(titles.apply(key.substring(0, Math.max(0, colon))), key.substring(colon + 1), rows);
     }
 
     private static String word(FileState state) {

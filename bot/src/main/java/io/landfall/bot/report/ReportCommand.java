@@ -96,7 +96,9 @@ public final class ReportCommand implements BotCommand, ButtonAction {
         Texts texts = asked.texts();
         String days = wanted.period()
                         .map(of -> texts.get(
-                                "period", of.from().toString(), of.to().toString()))
+                                "period",
+                                asked.texts().day(of.from()),
+                                asked.texts().day(of.to())))
                         .orElseGet(() -> texts.get("all-days"))
                 + wanted.files().map(names -> ", " + names).orElse("");
         return commands.publish(

@@ -72,7 +72,7 @@ public final class ReportDeliveries implements DeliveryReaction {
         HtmlText caption =
                 new HtmlText(texts).text("📊 ").sentence(report.title()).line();
         caption.dataset(datasets.title(report.dataset())).text(" · ");
-        caption.say("period", report.from().toString(), report.to().toString());
+        caption.say("period", texts.day(report.from()), texts.day(report.to()));
         if (report.revision() > 1) {
             caption.line().say("report.revision", report.revision());
         }

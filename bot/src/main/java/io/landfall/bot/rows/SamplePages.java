@@ -3,6 +3,7 @@ package io.landfall.bot.rows;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
+import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
@@ -22,9 +23,11 @@ import java.util.Optional;
 public final class SamplePages implements WebFeature {
     private final WebCommands commands;
     private final LedgerFiles hdfs;
+    private final Datasets datasets;
 
     /** Takes its parts. */
-    public SamplePages(WebCommands commands, LedgerFiles hdfs) {
+    public SamplePages(WebCommands commands, LedgerFiles hdfs, Datasets datasets) {
+        this.datasets = datasets;
         this.commands = commands;
         this.hdfs = hdfs;
     }
@@ -57,7 +60,10 @@ public final class SamplePages implements WebFeature {
                     .orElse("");
             sample = read(file);
         }
-        Pages.show(context, "rows", Map.of("sample", sample, "message", message));
+        Pages.show(
+                context,
+                "rows",
+                Map.of("sample", sample, "message", message, "titles", datasets.columnTitles(file.dataset())));
     }
 
     private Optional<TableSample> read(FileRef file) throws IOException {

@@ -2,6 +2,7 @@ package io.landfall.bot.schedule;
 
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.DatabaseException;
+import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.OutgoingEvents;
 import io.landfall.contract.dataset.DatasetContract;
@@ -27,6 +28,7 @@ public final class WatchDatasets {
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
     private final Database database;
+    private final Datasets known;
     private final ContractStore store;
     private final Moments moments = new Moments();
     private final AutomaticReports reports;
@@ -36,8 +38,10 @@ public final class WatchDatasets {
     private List<DatasetContract> contracts = List.of();
 
     /** Reads contracts from these files. */
-    public WatchDatasets(Database database, LedgerFiles hdfs, OutgoingEvents events, FileStates files, Clock clock) {
+    public WatchDatasets(
+            Database database, Datasets known, LedgerFiles hdfs, OutgoingEvents events, FileStates files, Clock clock) {
         this.database = database;
+        this.known = known;
         this.store = new ContractStore(hdfs);
         this.reports = new AutomaticReports(events, files, moments);
         this.missing = new MissingFiles(events, files, reports, moments);
@@ -83,6 +87,7 @@ public final class WatchDatasets {
                     }
                 }
                 contracts = List.copyOf(read);
+                known.follow(contracts);
                 set = newer.get().number();
             }
         } catch (IOException e) {

@@ -4,6 +4,7 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
+import io.landfall.bot.text.Texts;
 import io.landfall.bot.web.ClientConnection;
 import io.landfall.bot.web.Download;
 import io.landfall.bot.web.Pages;
@@ -24,9 +25,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,10 +37,10 @@ import org.slf4j.LoggerFactory;
 public final class TablePages implements WebFeature {
     /** Our own tables stand last. */
     private static final String TABLES = """
-            SELECT name, (SELECT string_agg(attname, ', ' ORDER BY attnum) FROM pg_attribute
-              WHERE attrelid = to_regclass('landfall.' || quote_ident(name)) AND attnum > 0 AND NOT attisdropped)
+            SELECT name, attname, coalesce(nullif(col_description(attrelid, attnum), attname::text), '')
             FROM (SELECT 1 AS place, name FROM tables UNION ALL VALUES (2, 'files'), (3, 'rejects'), (4, 'parameters')) AS t
-            ORDER BY place, name""";
+            JOIN pg_attribute ON attrelid = to_regclass('landfall.' || quote_ident(name)) AND attnum > 0 AND NOT attisdropped
+            ORDER BY place, name, attnum""";
 
     /** A class of SQLSTATE. */
     private static final String CONNECTION_FAILURE = "08";
@@ -59,9 +62,17 @@ public final class TablePages implements WebFeature {
     /**
      * A table that can be asked for.
      *
-     * @param columns their names, in one line
+     * @param titles of its columns by name; empty where people use the name
      */
-    public record Table(String name, String columns) {
+    public record Table(String name, Map<String, String> titles) {
+        /** The names of its columns with their titles, in one line. */
+        public String columns() {
+            return titles.entrySet().stream()
+                    .map(column ->
+                            column.getKey() + (column.getValue().isEmpty() ? "" : " (" + column.getValue() + ")"))
+                    .collect(Collectors.joining(", "));
+        }
+
         /** Address of the page with its first rows. */
         public String first() {
             return address("SELECT * FROM \"" + name + "\" LIMIT 100");
@@ -71,10 +82,12 @@ public final class TablePages implements WebFeature {
     /**
      * What a question gives.
      *
+     * @param titles of the columns; empty if they have none
      * @param numbers whether each column has numbers
      * @param isMore whether there are more rows than are shown
      */
-    public record Answer(List<String> names, List<Boolean> numbers, List<List<String>> rows, boolean isMore) {}
+    public record Answer(
+            List<String> names, List<String> titles, List<Boolean> numbers, List<List<String>> rows, boolean isMore) {}
 
     private static String address(String question) {
         return "/tables?question=" + URLEncoder.encode(question, StandardCharsets.UTF_8);
@@ -97,7 +110,7 @@ public final class TablePages implements WebFeature {
     /** Shows the answer, or why the question has just failed. */
     private void show(Context context, String failure) {
         String question = question(context);
-        List<Table> tables = new ArrayList<>();
+        Map<String, Table> tables = new LinkedHashMap<>();
         Optional<Answer> answer = Optional.empty();
         String message = database.isThere() ? failure : Pages.texts(context).get("tables.none");
         if (database.isThere()) {
@@ -105,7 +118,9 @@ public final class TablePages implements WebFeature {
                     Statement statement = connection.createStatement()) {
                 try (ResultSet rows = statement.executeQuery(TABLES)) {
                     while (rows.next()) {
-                        tables.add(new Table(rows.getString(1), rows.getString(2)));
+                        tables.computeIfAbsent(rows.getString(1), name -> new Table(name, new LinkedHashMap<>()))
+                                .titles()
+                                .put(rows.getString(2), rows.getString(3));
                     }
                 }
                 statement.setMaxRows(MOST_ROWS + 1);
@@ -113,7 +128,7 @@ public final class TablePages implements WebFeature {
                 BackgroundWorker watch = QueryWatch.start(connection, new ClientConnection(context));
                 try (watch) {
                     if (failure.isEmpty() && !question.isEmpty() && statement.execute(question)) {
-                        answer = Optional.of(answer(statement));
+                        answer = Optional.of(answer(statement, tables, Pages.texts(context)));
                     }
                 }
             } catch (SQLException e) {
@@ -123,24 +138,41 @@ public final class TablePages implements WebFeature {
         Pages.show(
                 context,
                 "tables",
-                Map.of("tables", tables, "question", question, "answer", answer, "message", message));
+                Map.of(
+                        "tables",
+                        List.copyOf(tables.values()),
+                        "question",
+                        question,
+                        "answer",
+                        answer,
+                        "message",
+                        message));
     }
 
-    private static Answer answer(Statement statement) throws SQLException {
+    private static Answer answer(Statement statement, Map<String, Table> tables, Texts texts) throws SQLException {
         try (ResultSet rows = statement.getResultSet()) {
             List<String> names = RowsText.names(rows);
             List<Boolean> numbers = RowsText.numbers(rows);
+            List<String> titles = new ArrayList<>();
+            List<Boolean> spelled = new ArrayList<>();
+            for (int i = 0; i < names.size(); i++) {
+                Table table = tables.get(rows.getMetaData().getTableName(i + 1));
+                titles.add(table == null ? "" : table.titles().getOrDefault(names.get(i), ""));
+                spelled.add(numbers.get(i)
+                        || rows.getMetaData().getColumnTypeName(i + 1).matches("date|timestamp.*"));
+            }
             List<List<String>> all = new ArrayList<>();
             while (rows.next()) {
                 List<String> row = new ArrayList<>();
                 for (int i = 1; i <= names.size(); i++) {
                     String value = rows.getString(i);
-                    row.add(value == null ? "" : UntrustedText.line(value, LONGEST_CELL));
+                    String text = value == null ? "" : UntrustedText.line(value, LONGEST_CELL);
+                    row.add(spelled.get(i - 1) ? texts.cell(text) : text);
                 }
                 all.add(row);
             }
             boolean isMore = all.size() > MOST_ROWS;
-            return new Answer(names, numbers, isMore ? all.subList(0, MOST_ROWS) : all, isMore);
+            return new Answer(names, titles, numbers, isMore ? all.subList(0, MOST_ROWS) : all, isMore);
         }
     }
 

@@ -8,8 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.MissingResourceException;
@@ -26,9 +25,6 @@ public final class Texts {
     private static final String BUNDLES = "io.landfall.bot.text.";
     private static final int KILO = 1024;
     private static final double MILLIS = 1000.0;
-    private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern(
-                    "yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
-            .withZone(ZoneOffset.UTC);
 
     private final Locale locale;
     private final ResourceBundle bundle;
@@ -106,6 +102,11 @@ public final class Texts {
         return Notation.in(language()).value(stored);
     }
 
+    /** The same in a table of rows, where an integer gets no separators: it may be a code. */
+    public String cell(String stored) {
+        return stored.matches("-?\\d+") ? stored : value(stored);
+    }
+
     /** A length; units are powers of 1024. */
     public String bytes(long bytes) {
         if (bytes < KILO) {
@@ -135,9 +136,9 @@ public final class Texts {
         return get("duration.d", counted.toDays(), counted.toHoursPart());
     }
 
-    /** {@code 2026-01-31 23:59:58 UTC}. */
-    public static String moment(Instant moment) {
-        return MOMENT.format(moment);
+    /** Such as {@code 2026-01-31 23:59:58 UTC}. */
+    public String moment(Instant moment) {
+        return value(moment.truncatedTo(ChronoUnit.SECONDS).toString());
     }
 
     /** A time for programs; the page shows it in the reader's time zone. */

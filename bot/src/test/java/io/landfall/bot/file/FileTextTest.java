@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.bot.TestEvents;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
+import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
@@ -175,7 +176,7 @@ class FileTextTest {
                 .reduce(FileState.of(FILE), FileState::apply, (one, other) -> other)
                 .beside(withdrawn);
 
-        assertThat(FileText.of(state, "climate-daily", Duration.ofDays(7), Texts.in("en"))
+        assertThat(FileText.of(state, "climate-daily", name -> name, Duration.ofDays(7), Texts.in("en"))
                         .html())
                 .isEqualTo("""
                         🚫 <code>weather.csv</code>
@@ -183,7 +184,7 @@ class FileTextTest {
 
                         withdrawn by telegram:4711: it holds names
                         None of its rows count. What was kept of it is removed 7 days after the withdrawal; until then, reprocess brings it back.""");
-        assertThat(DetailsText.of(state, Texts.in("en"))).doesNotContain("precipitation");
+        assertThat(DetailsText.of(state, name -> name, Texts.in("en"))).doesNotContain("precipitation");
         assertThat(state.apply(TestEvents.validated(FILE))).isEqualTo(state);
     }
 
@@ -205,7 +206,7 @@ class FileTextTest {
         FileState waiting = FileState.of(fresh)
                 .apply(TestEvents.waiting(fresh, 1, EventData.FileArrived.PROPOSED + "rivers' takes it"));
 
-        assertThat(FileText.of(waiting, "climate-daily", Duration.ofDays(7), Texts.in("en"))
+        assertThat(FileText.of(waiting, "climate-daily", name -> name, Duration.ofDays(7), Texts.in("en"))
                         .buttons())
                 .containsExactly(List.of(new Button("Accept the contract", "accept:rivers")));
     }
@@ -329,6 +330,14 @@ class FileTextTest {
         for (StageEvent event : events) {
             state = state.apply(event);
         }
-        return FileText.of(state, "climate-daily", Duration.ofDays(7), Texts.in("en"));
+        return FileText.of(state, "climate-daily", name -> name, Duration.ofDays(7), Texts.in("en"));
+    }
+
+    @Test
+    void namesTheColumnOfARuleByItsTitle() {
+        HtmlText text = new HtmlText(Texts.in("ru"));
+        RuleText.write(text, Map.of("tsena:minimum", 2L), name -> name.replace("tsena", "Цена <р>"), 4, Texts.in("ru"));
+
+        assertThat(text.markup()).contains("Цена &lt;р&gt;").doesNotContain("tsena");
     }
 }

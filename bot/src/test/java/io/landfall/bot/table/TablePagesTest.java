@@ -50,6 +50,7 @@ class TablePagesTest {
                 transaction.update("CREATE ROLE reader LOGIN PASSWORD '" + reader + "' IN ROLE pg_read_all_data;"
                         + "CREATE SCHEMA landfall; CREATE TABLE landfall.tables AS SELECT 'wells' AS name;"
                         + "CREATE TABLE landfall.wells AS SELECT i AS n, '<b>' || i AS text FROM generate_series(1, 300) AS i;"
+                        + "COMMENT ON COLUMN landfall.wells.text IS '<Remark>';"
                         + "CREATE TABLE landfall.files (name text)"));
         String url = TestDatabase.url(folder).replaceFirst("\\?user=.*", "");
         server = new WebServer(List.of(VISITOR, new TablePages(new RowsDatabase(url, reader))), "127.0.0.1", 0);
@@ -72,6 +73,12 @@ class TablePagesTest {
 
     private static String page(String path, String question) throws IOException, InterruptedException {
         return new String(get(path, question).body(), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void showsTitlesBesideNamesAndSpellsOnlyNumbers() throws Exception {
+        assertThat(page("/tables", "SELECT text, 12345.5, '12345.6'::text, 12347 FROM wells LIMIT 1"))
+                .contains("text (&lt;Remark&gt;)", "<bdi>&lt;Remark&gt;</bdi>", ">12,345.5<", ">12345.6<", ">12347<");
     }
 
     @Test

@@ -92,6 +92,7 @@ class TextsTest {
         assertThat(ENGLISH.duration(Duration.ofMinutes(192))).isEqualTo("3 h 12 min");
         assertThat(RUSSIAN.duration(Duration.ofHours(52))).isEqualTo("2 д 4 ч");
         assertThat(ENGLISH.duration(Duration.ofSeconds(-3))).isEqualTo("0.0 s");
-        assertThat(Texts.moment(Instant.parse("2026-01-31T23:59:58.9Z"))).isEqualTo("2026-01-31 23:59:58 UTC");
+        assertThat(Texts.in("en").moment(Instant.parse("2026-01-31T23:59:58.9Z")))
+                .isEqualTo("2026-01-31 23:59:58 UTC");
     }
 }

@@ -7,6 +7,7 @@ import java.time.YearMonth;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,7 +17,8 @@ public final class Notation {
     private static final Notation RUSSIAN = new Notation("ru", '\u00A0', ',', "dd.MM.uuuu");
     private static final Pattern NUMBER = Pattern.compile("(-?)(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d+)?");
     private static final Pattern MONTH = Pattern.compile("\\d{4}-(0[1-9]|1[0-2])");
-    private static final Pattern DAY = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d[-+:.\\d]*Z?))?");
+    private static final Pattern DAY =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d[-+:.\\d]*)(Z| \\S+)?)?");
     private static final MathContext DOUBLE_DIGITS = new MathContext(15);
 
     private final char thousands;
@@ -72,7 +74,8 @@ public final class Notation {
         if (time.matches()) {
             String clock = time.group(2) == null
                     ? ""
-                    : " " + time.group(2).replace('.', decimal).replace("Z", " UTC");
+                    : " " + time.group(2).replace('.', decimal)
+                            + Objects.toString(time.group(3), "").replaceFirst("^Z", " UTC");
             try {
                 return day(LocalDate.parse(time.group(1))) + clock;
             } catch (DateTimeParseException e) {
