@@ -26,8 +26,11 @@
     <module>deploy/flink-metrics</module>
     <module>bot</module>
     <module>deploy/deployer</module>
-    <module>deploy/images</module>
     <module>deploy/local</module>
+    <module>cli</module>
+    <module>deploy/images</module>
+    <module>testing/fuzz</module>
+    <module>testing/system</module>
     <module>testing/chaos</module>
     <module>testing/bench</module>
   </modules>
@@ -218,6 +221,17 @@
         <groupId>io.landfall</groupId>
         <artifactId>landfall-generator</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.landfall</groupId>
+        <artifactId>landfall-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.landfall</groupId>
+        <artifactId>landfall-engine</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.landfall</groupId>
@@ -769,7 +783,7 @@
             <configuration>
               <outputFormat>json</outputFormat>
               <skipNotDeployed>false</skipNotDeployed>
-              <excludeArtifactId>landfall-bench</excludeArtifactId>
+              <excludeArtifactId>landfall-bench,landfall-chaos,landfall-generator,landfall-fuzz,landfall-system-tests</excludeArtifactId>
             </configuration>
             <executions>
               <execution>

@@ -98,41 +98,25 @@
     </dependency>
   </dependencies>
 
-  <profiles>
-    <!-- What ./landfall fuzz runs: Jazzer, and the classpath of what is fuzzed. The ordinary build knows neither. -->
-    <profile>
-      <id>fuzz</id>
-      <dependencies>
-        <dependency>
-          <groupId>com.code-intelligence</groupId>
-          <artifactId>jazzer</artifactId>
-          <version>${jazzer.version}</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>fuzz-classpath</id>
-                <phase>test-compile</phase>
-                <goals>
-                  <goal>build-classpath</goal>
-                </goals>
-                <configuration>
-                  <outputFile>${project.build.directory}/fuzz.classpath</outputFile>
-                  <!-- Jazzer looks through every jar when it starts; nothing that is fuzzed needs these. -->
-                  <excludeGroupIds>org.duckdb,com.tngtech.archunit,org.junit.jupiter,org.junit.platform,org.junit.vintage,org.assertj,org.apache.logging.log4j,org.apache.poi</excludeGroupIds>
-                  <excludeArtifactIds>byte-buddy</excludeArtifactIds>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
+  <build>
+    <plugins>
+      <!-- Fixtures for testing/fuzz. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>tests</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Builds without tests need the artifact too. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -212,6 +212,10 @@
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.landfall.job.LandfallJob</mainClass>
+                  <manifestEntries>
+                    <!-- Programs start ContractTools with this jar. The job needs nothing of it. -->
+                    <Class-Path>../../cli/target/landfall-cli-${project.version}.jar</Class-Path>
+                  </manifestEntries>
                 </transformer>
               </transformers>
             </configuration>

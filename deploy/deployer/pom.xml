@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>landfall-deployer</artifactId>
-  <description>Keeps the streaming job running and replaces its releases; also the commands for a running Landfall.</description>
+  <description>Keeps the streaming job running and replaces its releases; also the clients of a running Landfall.</description>
 
   <dependencies>
     <dependency>

@@ -16,8 +16,9 @@
   <dependencies>
     <dependency>
       <groupId>io.landfall</groupId>
-      <artifactId>landfall-local</artifactId>
+      <artifactId>landfall-system-tests</artifactId>
       <version>${project.version}</version>
+      <type>pom</type>
       <scope>provided</scope>
       <exclusions>
         <exclusion>

@@ -9,9 +9,8 @@ usage() {
   cat <<'TEXT'
 Usage: deploy/swarm/landfall.sh <verb> [options]
 
-Run on a host of the swarm. The verbs are those of ./landfall for a running system: status, apply, accept, contracts,
-fetch, send, reprocess, pause, resume, fail, verify, janitor, redeploy, rollback, rescale, savepoint, deployments, backup, sql. Every verb
-has --help.
+Run on a host of the swarm. The verbs are those of ./landfall for a running system: status, apply, accept, contracts, answer,
+fetch, send, deployments, backup, sql, and all that send a command, such as reprocess, withdraw and redeploy. Every verb has --help.
 
   deploy/swarm/landfall.sh status                     the job, each file by stage, and services with a problem
   deploy/swarm/landfall.sh redeploy                   the release that the deployer's image holds

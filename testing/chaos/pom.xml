@@ -29,6 +29,20 @@
       <groupId>io.landfall</groupId>
       <artifactId>landfall-local</artifactId>
     </dependency>
+    <!-- Only so that all jars are laid out before, and one test system runs at a time. -->
+    <dependency>
+      <groupId>io.landfall</groupId>
+      <artifactId>landfall-system-tests</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.landfall</groupId>
       <artifactId>landfall-chat</artifactId>

@@ -17,6 +17,16 @@
       <artifactId>landfall-deployer</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.landfall</groupId>
+      <artifactId>landfall-cli</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.prometheus.jmx</groupId>
       <artifactId>jmx_prometheus_javaagent</artifactId>
     </dependency>

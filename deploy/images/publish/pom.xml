@@ -17,6 +17,20 @@
       <artifactId>landfall-publish</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.landfall</groupId>
+      <artifactId>landfall-cli</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.prometheus.jmx</groupId>
       <artifactId>jmx_prometheus_javaagent</artifactId>
     </dependency>

@@ -6,6 +6,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.publish.folder.FolderTarget;
 import io.landfall.publish.ledger.PublishLedger;
 import io.landfall.publish.server.PostgresServer;
+import io.landfall.publish.table.AnswerFile;
 import io.landfall.publish.table.RowsText;
 import java.nio.file.Path;
 import java.sql.Connection;

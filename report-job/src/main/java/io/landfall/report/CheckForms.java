@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** {@code ./landfall report check}. */
@@ -47,13 +49,16 @@ final class CheckForms implements Callable<Integer> {
     @Parameters(paramLabel = "form", description = "Names or folders of forms (default: all).")
     private List<String> names = new ArrayList<>();
 
+    @ParentCommand
+    private @Nullable ReportMain parent;
+
     @Spec
     private @Nullable CommandSpec spec;
 
     @Override
     public Integer call() throws IOException {
         Typeface.install();
-        Settings settings = Settings.of(System.getenv());
+        Settings settings = Objects.requireNonNull(parent).settings();
         Path forms = settings.path(Setting.REPORTS);
         List<String> wanted = names.isEmpty()
                 ? FormFolder.names(forms)

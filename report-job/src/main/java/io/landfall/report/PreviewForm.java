@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** {@code ./landfall report preview}. */
@@ -69,13 +71,16 @@ final class PreviewForm implements Callable<Integer> {
     @Option(names = "--once", description = "End after the first document.")
     private boolean once;
 
+    @ParentCommand
+    private @Nullable ReportMain parent;
+
     @Spec
     private @Nullable CommandSpec spec;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         Typeface.install();
-        Settings settings = Settings.of(System.getenv());
+        Settings settings = Objects.requireNonNull(parent).settings();
         Path forms = settings.path(Setting.REPORTS);
         String form = String.valueOf(Path.of(name).getFileName());
         try (SharedSparkSession spark = new SharedSparkSession("local[2]", 0)) {

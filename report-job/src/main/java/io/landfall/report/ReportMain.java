@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -65,11 +66,22 @@ public final class ReportMain implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
+    private final Map<String, String> variables;
+
+    /** Takes its settings from these variables. */
+    public ReportMain(Map<String, String> variables) {
+        this.variables = Map.copyOf(variables);
+    }
+
+    Settings settings() {
+        return Settings.of(variables);
+    }
+
     /**
      * Creates one report. The exit code is 1 if the request is rejected, and 2 if arguments or settings are invalid.
      */
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new ReportMain())
+        System.exit(new CommandLine(new ReportMain(System.getenv()))
                 .setExecutionExceptionHandler((failure, line, parsed) -> {
                     if (failure instanceof InvalidSettingsException) {
                         line.getErr().println(failure.getMessage());
@@ -84,7 +96,7 @@ public final class ReportMain implements Callable<Integer> {
     public Integer call() throws IOException {
         PrintWriter out = line().getOut();
         ReportScope request = request();
-        Settings settings = Settings.of(System.getenv());
+        Settings settings = settings();
         try (SharedSparkSession spark = ReportService.spark(settings);
                 ReportJob job = ReportService.job(settings, spark, ReportService.contracts(settings))) {
             return print(job.run(request), settings, out);

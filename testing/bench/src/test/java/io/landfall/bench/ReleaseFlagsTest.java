@@ -19,7 +19,7 @@ import picocli.CommandLine;
 class ReleaseFlagsTest {
     static Stream<String> commands() throws IOException {
         List<String> lines = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(Path.of("../../deploy/local/src/test/releases"))) {
+        try (Stream<Path> files = Files.walk(Path.of("../../testing/system/src/test/releases"))) {
             for (Path list : files.filter(file -> file.endsWith("commands.txt")).toList()) {
                 lines.addAll(Files.readAllLines(list));
             }

@@ -52,6 +52,14 @@ public final class Terminal {
         return new PrintStream(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
     }
 
+    public PrintStream out() {
+        return out;
+    }
+
+    public PrintStream err() {
+        return err;
+    }
+
     /** Writes a line. */
     public synchronized void say(String line) {
         redrawn = 0;

@@ -242,6 +242,7 @@ public final class LandfallSystem {
     /** Starts the job whenever there is none, and other releases of it on command. */
     private ProcessSpec deployer() {
         return metrics.agent(defaults.process(DEPLOYER, "Deployer"), "deployer", Setting.PORT_DEPLOYER_METRICS)
+                .jars(settings.home().root().resolve("cli/target"))
                 .jars(settings.home().launcher())
                 .jars(settings.home().launcher().resolve("lib"))
                 .environment(settings.forCommands())

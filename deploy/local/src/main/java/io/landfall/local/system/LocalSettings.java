@@ -48,9 +48,7 @@ public final class LocalSettings {
      * @throws Refusal with one line for each wrong setting
      */
     public static LocalSettings load(Home home, Map<String, String> processEnvironment) throws IOException {
-        Map<String, String> environment = new TreeMap<>(EnvFile.read(home.envFile()));
-        environment.putAll(processEnvironment);
-        return of(home, environment);
+        return of(home, Environment.read(home, processEnvironment).variables());
     }
 
     /**

@@ -1,0 +1,189 @@
+# Builds the source tree when a verb needs it. Sourced by ./landfall, which sets root and java; a distribution lacks it.
+# shellcheck shell=bash disable=SC2154
+built="$root/target/landfall-built"
+build_log="$root/target/landfall-build.log"
+
+install_hint() {
+  if [ "$(uname -s)" = Darwin ]; then
+    echo "  brew install openjdk@17 maven"
+  elif command -v dnf >/dev/null 2>&1; then
+    echo "  sudo dnf install -y java-17-openjdk-devel maven"
+  elif command -v pacman >/dev/null 2>&1; then
+    echo "  sudo pacman -S --noconfirm jdk17-openjdk maven"
+  else
+    echo "  sudo apt-get install -y openjdk-17-jdk-headless maven"
+  fi
+}
+
+check_maven() {
+  [ -x "${JAVA_HOME:-}/bin/javac" ] || command -v javac >/dev/null || fail "Building needs a JDK, with javac. This installs one:" "$(install_hint)"
+  command -v mvn >/dev/null 2>&1 || fail "Landfall needs Maven 3.8.7 or later, and there is none. This installs it:" "$(install_hint)"
+  local version
+  version="$(mvn -v 2>/dev/null | sed 's/\x1b\[[0-9;]*m//g' | sed -n 's/^Apache Maven \([0-9.]*\).*/\1/p')"
+  if [ "$(printf '%s\n' 3.8.7 "${version:-0}" | sort -V | head -n 1)" != 3.8.7 ]; then
+    fail "Landfall needs Maven 3.8.7 or later; mvn is ${version:-of an unknown version}. This installs one:" "$(install_hint)"
+  fi
+}
+
+is_built() { [ -f "$built" ] && compgen -G "$root/cli/target/landfall-*.jar" >/dev/null; }
+
+# Whether any source is newer than the last build.
+is_stale() {
+  local module
+  is_built || return 0
+  for module in deploy/local flink-job testing/chaos testing/bench; do
+    compgen -G "$root/$module/target/landfall-*.jar" >/dev/null || return 0
+  done
+  [ -n "$(cd "$root" && find . \( -name target -o -name var -o -name .git \) -prune -o \
+    \( -path '*/src/main/*' -o -name pom.xml \) -type f -newer "$built" -print -quit)" ]
+}
+
+# Whether processes run from the jars that a build would replace.
+is_running() {
+  local var file pid rest
+  read_env_file "$root/.env" || exit
+  var="$(setting LANDFALL_VAR var)"
+  [[ "$var" = /* ]] || var="$root/$var"
+  for file in "$var"/run/*.pid "$var"/chaos/*/run/*.pid "$var"/bench/runs/landfall/system/run/*.pid; do
+    [ -f "$file" ] || continue
+    read -r pid rest <"$file" || true
+    if [ -n "$pid" ] && kill -0 "$pid" 2>/dev/null; then return 0; fi
+  done
+  return 1
+}
+
+show_progress() {
+  local module downloads line last=""
+  while kill -0 "$1" 2>/dev/null; do
+    module="$(sed -n 's/^\[INFO\] Building \([^ ]*\) .*\(\[[0-9]*\/[0-9]*\]\).*/\2 \1/p' "$build_log" | tail -n 1)"
+    downloads="$(grep -c 'Downloaded from' "$build_log" || true)"
+    line="${module:-starting}"
+    if [ -t 1 ]; then
+      [ "$downloads" -eq 0 ] || line="$line, $downloads files downloaded"
+      printf '\r\033[2K  %s' "$line"
+    elif [ "$line" != "$last" ]; then
+      printf '  %s\n' "$line"
+    fi
+    last="$line"
+    sleep 1
+  done
+  [ ! -t 1 ] || printf '\r\033[2K'
+}
+
+build() {
+  check_maven
+  mkdir -p "$root/target"
+  local first="" maven
+  [ -d "${HOME:-/nonexistent}/.m2/repository/org/apache/flink" ] || first=" The first build downloads about 800 MB."
+  echo "Building Landfall.$first"
+  : >"$build_log"
+  touch "$built.next"
+  (cd "$root" && exec mvn -B -Dquick -Dmaven.test.skip=true -Dstyle.color=never package) >"$build_log" 2>&1 &
+  maven=$!
+  trap 'kill "$maven" 2>/dev/null || true; exit 130' INT TERM
+  show_progress "$maven"
+  if ! wait "$maven"; then
+    grep '^\[ERROR\]' "$build_log" | head -n 20 >&2 || tail -n 20 "$build_log" >&2
+    fail "The build failed; all of it is in $build_log"
+  fi
+  trap - INT TERM
+  mv "$built.next" "$built"
+}
+
+# The streaming job alone: nothing runs from its jar in the tree, so that it can be built while all runs.
+build_job() {
+  check_maven
+  echo "Building the job."
+  (cd "$root" && mvn -B -q -Dquick -Dmaven.test.skip=true -Dstyle.color=never -pl flink-job -am package) ||
+    fail "The build of the job failed; the current job keeps running"
+}
+
+build_if_stale() {
+  if is_stale; then
+    if is_running; then
+      if ! is_built; then fail "Landfall is running from these jars; ./landfall down first"; fi
+      echo "The sources are newer than what runs; ./landfall down and ./landfall up take them over."
+    else
+      build
+    fi
+  fi
+}
+
+# Cassandra and the schema registry are only on machines where somebody asked for them.
+fetch_for_examples() { # process, what it is
+  [ ! -d "$root/deploy/$1/target/lib" ] || return 0
+  check_maven
+  echo "Fetching $2, only this time."
+  (cd "$root" && mvn -B -q -Dquick -Dstyle.color=never -Pexamples -pl "deploy/$1" package)
+}
+
+run_tests() {
+  check_maven
+  if is_running; then fail "Landfall is running from the jars that the tests replace; ./landfall down first"; fi
+  # Clean, because classes that a build without checks left behind would not be checked.
+  local work status=0
+  work="$(mktemp -d)"
+  touch "$work/begin"
+  echo "+ mvn -B -T3 clean verify -Pnotebooks,examples $*"
+  cd "$root" || exit
+  if mvn -B -T3 clean verify -Pnotebooks,examples "$@" | tee "$work/log"; then
+    mkdir -p "$root/target"
+    touch -r "$work/begin" "$built"
+  else
+    status=1
+  fi
+  build/skipped-tests "$work/log"
+  rm -r "$work"
+  exit "$status"
+}
+
+usage() {
+  if [ "$1" = build ]; then
+    echo "Usage: ./landfall build"
+    echo "Builds every module without tests and lays out the jars of every process. demo and up do it by themselves."
+  else
+    echo "Usage: ./landfall test [Maven options]"
+    echo "Runs mvn -B -T3 clean verify -Pnotebooks,examples: format, warnings, Error Prone, NullAway, Checkstyle, unit tests, and the integration"
+    echo "tests, which start real Kafka, HDFS, Flink and Spark on free ports of loopback."
+    echo "With -Plong it runs only the long tests, which are otherwise left out."
+  fi
+}
+
+# prepare VERB ARGUMENT…: builds what the verb needs. The verbs build and test end here.
+prepare() {
+  case "$1 ${2:-}" in
+    'build --help' | 'build -h' | 'test --help' | 'test -h') usage "$1" && exit ;;
+    'build '*)
+      if is_running; then fail "Landfall is running from the jars that a build replaces; ./landfall down first"; fi
+      build
+      exit
+      ;;
+    'test '*) run_tests "${@:2}" ;;
+    'notebooks --help' | 'notebooks -h') ;;
+    'notebooks '* | 'fuzz '* | 'bench loops') check_maven ;;
+    *' --help' | *' -h') is_built || first_build "$@" ;;
+    'demo '* | 'up '* | 'restore '* | 'chaos '* | 'bench '*)
+      build_if_stale
+      case " $* " in *" cassandra "*) fetch_for_examples cassandra "Cassandra: about 70 MB" ;; esac
+      case " $* " in *" registry "*) fetch_for_examples registry "a schema registry: about 140 MB" ;; esac
+      ;;
+    *) is_built || first_build "$@" ;;
+  esac
+  case "$1 ${2:-}" in
+    *' --help' | *' -h') ;;
+    'redeploy ' | 'redeploy -'*) if is_stale; then build_job; fi ;;
+    'draft '* | 'check '* | 'try '* | 'rejects '*)
+      if is_stale; then echo "The sources have changed since the last ./landfall build; this uses the jars as they are." >&2; fi
+      ;;
+  esac
+}
+
+# Neither help nor a typing error is worth a build.
+first_build() {
+  if [[ "${*: -1}" =~ ^(-h|--help)$ ]] && manual "${*:1:$#-1}"; then exit; fi
+  if [[ "$(manual help)" != *$'\n  '"$1 "* ]]; then
+    printf "unknown verb '%q'; ./landfall help lists all\n" "$1" >&2
+    exit 2
+  fi
+  is_running || build >&2 # an earlier release is ended with its own jars
+}

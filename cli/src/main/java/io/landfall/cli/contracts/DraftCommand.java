@@ -1,0 +1,169 @@
+package io.landfall.cli.contracts;
+
+import io.landfall.cli.context.ToolContext;
+import io.landfall.cli.context.VerbLine;
+import io.landfall.cli.context.WrongInputException;
+import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.draft.ContractDraft;
+import io.landfall.engine.draft.Questions;
+import io.landfall.engine.trial.ContractTrial.SourceFile;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ./landfall draft}: proposes a contract for a file, and tries it on that file. */
+@Command(
+        name = "draft",
+        description = {
+            "Proposes a contract for the files of a new dataset, from all rows of some files, and tries it on them.",
+            "Reads CSV, workbooks (XLSX, XLS, ODS, HTML), JSON, XML, DBF, Parquet and Avro, also compressed."
+        })
+public final class DraftCommand implements Callable<Integer> {
+
+    private static final Pattern CONTRACT = Pattern.compile("(?:.*/)?([a-z][a-z0-9-]{0,63})\\.odcs\\.yaml");
+
+    private final ToolContext context;
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "file",
+            parameterConsumer = VerbLine.AnyWord.class,
+            description = "Files of the dataset.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(
+            names = "--out",
+            paramLabel = "file",
+            description = "Write the contract to a new file, such as datasets/sales.odcs.yaml (default: print it).")
+    private Optional<String> out = Optional.empty();
+
+    @Option(
+            names = "--dataset",
+            paramLabel = "name",
+            description = "Name of the dataset (default: from --out, or else from the file's name).")
+    private Optional<String> named = Optional.empty();
+
+    @Option(names = "--charset", paramLabel = "name", description = "Charset of a text (default: detected).")
+    private String charset = CsvDialect.FIND_CHARSET;
+
+    @Option(
+            names = "--yes",
+            description = "Take the preselected answer to each question (default without a terminal: leave them open).")
+    private boolean yes;
+
+    @Option(names = "--strict", description = "Exit with 2 unless every file would be stored whole.")
+    private boolean strict;
+
+    public DraftCommand(ToolContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() {
+        return context.guarded("draft", this::run);
+    }
+
+    private void run() throws WrongInputException, IOException {
+        String dataset = named.or(() ->
+                        out.map(CONTRACT::matcher).filter(Matcher::matches).map(name -> name.group(1)))
+                .orElse("");
+        if (!dataset.isEmpty() && !dataset.matches("[a-z][a-z0-9-]{0,63}")) {
+            throw new WrongInputException(
+                    "--dataset " + dataset + ": must be lowercase letters, digits and -, a letter first");
+        }
+        if (!charset.equals(CsvDialect.FIND_CHARSET) && !isCharset(charset)) {
+            throw new WrongInputException("--charset " + charset + ": is not a charset of this Java; try windows-1251");
+        }
+        boolean asks = context.interactive() && !yes;
+        List<SourceFile> files = new ArrayList<>();
+        for (String file : names) {
+            files.add(context.file(file));
+        }
+        ContractDraft draft =
+                ContractDraft.of(files, dataset, charset, asks ? this::ask : yes ? this::assume : new LeaveOpen());
+        if (out.isPresent()) {
+            Path target = context.folder().resolve(out.get());
+            Files.writeString(target, draft.yaml(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        } else {
+            context.out().print(draft.yaml());
+            context.out().flush();
+            context.err().println();
+        }
+        TrialText text = new TrialText(context.err(), 1);
+        for (int i = 0; i < files.size(); i++) {
+            text.print(files.get(i).name(), draft.trials().get(i));
+        }
+        draft.waiting()
+                .forEach(question -> context.err().println("In the inbox it would wait for an answer: " + question));
+        if (strict && (!draft.waiting().isEmpty() || draft.trials().stream().anyMatch(trial -> trial.rejected() > 0))) {
+            throw new WrongInputException("not every file would be stored whole");
+        }
+        String name = draft.contract().dataset();
+        context.err()
+                .println(
+                        out.isPresent()
+                                ? "./landfall apply puts the contract into force; then put files into inbox/" + name
+                                        + "/"
+                                : "To use the contract, add --out datasets/" + name + ".odcs.yaml");
+    }
+
+    /** Answers nothing. */
+    private static final class LeaveOpen implements Questions {
+        @Override
+        public int choose(Message question, List<Message> answers, int preselected) {
+            return preselected;
+        }
+
+        @Override
+        public boolean isAnswered() {
+            return false;
+        }
+    }
+
+    private static boolean isCharset(String name) {
+        try {
+            return Charset.isSupported(name);
+        } catch (IllegalArgumentException e) {
+            return false; // not even the form of a name
+        }
+    }
+
+    private int ask(Message question, List<Message> answers, int preselected) {
+        context.err().println(question);
+        for (int i = 0; i < answers.size(); i++) {
+            context.err().println("  " + (i + 1) + "  " + answers.get(i) + (i == preselected ? "  [Enter]" : ""));
+        }
+        try {
+            BufferedReader in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
+            String line = in.readLine();
+            String answer = line == null ? "" : line.strip();
+            for (int i = 0; i < answers.size(); i++) {
+                if (answer.equals(String.valueOf(i + 1))) {
+                    return i;
+                }
+            }
+            return preselected;
+        } catch (IOException e) {
+            return preselected; // there is no one to answer
+        }
+    }
+
+    private int assume(Message question, List<Message> answers, int preselected) {
+        context.err().println(question + " Assumed: " + answers.get(preselected) + ".");
+        return preselected;
+    }
+}

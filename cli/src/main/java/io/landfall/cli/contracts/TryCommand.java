@@ -1,0 +1,194 @@
+package io.landfall.cli.contracts;
+
+import io.landfall.cli.context.ToolContext;
+import io.landfall.cli.context.VerbLine;
+import io.landfall.cli.context.WrongInputException;
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.InspectContent;
+import io.landfall.engine.manifest.Inspection;
+import io.landfall.engine.trial.ContractEffects;
+import io.landfall.engine.trial.ContractTrial;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows what a contract would store. */
+@Command(
+        name = "try",
+        description = {
+            "Shows how files would be read, which rows would be stored, and why others not. Stores and publishes nothing.",
+            "Exit code 2 if a file is refused or waits."
+        })
+public final class TryCommand implements Callable<Integer> {
+    private static final int WATCHED_EXAMPLES = 20;
+
+    private final ToolContext context;
+
+    @Parameters(index = "0", paramLabel = "contract", description = "A file, or the name of a dataset.")
+    private String contractName = "";
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "file",
+            parameterConsumer = VerbLine.AnyWord.class,
+            description = "Companions are read from beside each file.")
+    private List<String> files = new ArrayList<>();
+
+    @Option(
+            names = "--rows",
+            paramLabel = "n",
+            description = "How many of the stored rows to show, or all (default: 5).")
+    private String shown = "5";
+
+    @Option(names = "--json", description = "Print one JSON object, whatever the exit code.")
+    private boolean json;
+
+    @Option(names = "--strict", description = "Exit with 2 also if a row is rejected.")
+    private boolean strict;
+
+    @Option(
+            names = "--last",
+            paramLabel = "n",
+            description =
+                    "Instead of files, use the newest n that were processed, and show what the contract changes for them.")
+    private @Nullable String last;
+
+    @Option(
+            names = "--watch",
+            description = "Try again whenever the contract or its SQL is saved, with the first 20 rows for each rule.")
+    private boolean watch;
+
+    public TryCommand(ToolContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() {
+        return context.guarded("try", this::run);
+    }
+
+    private void run() throws WrongInputException, IOException {
+        if (files.isEmpty() == (last == null)) {
+            throw new WrongInputException("give a contract, and files or --last; ./landfall try --help");
+        }
+        if (!shown.matches("all|\\d{1,9}")) {
+            throw new WrongInputException("--rows " + shown + ": must be a number of rows, or all");
+        }
+        if (last != null) {
+            compare(contract(), last);
+        } else if (watch) {
+            new WatchTool(context, context.contractFile(contractName))
+                    .run(() -> context.guarded("try", () -> tryFiles(contract())));
+        } else {
+            tryFiles(contract());
+        }
+    }
+
+    private DatasetContract contract() throws WrongInputException, IOException {
+        try {
+            return context.contract(contractName);
+        } catch (InvalidContractException | WrongInputException e) {
+            if (json) {
+                context.out().println(Json.pretty(Map.of("files", List.of(), "error", String.valueOf(e.getMessage()))));
+            }
+            throw e;
+        }
+    }
+
+    private void compare(DatasetContract contract, String count) throws WrongInputException, IOException {
+        if (!count.matches("[1-9]\\d{0,5}")) {
+            throw new WrongInputException("--last " + count + ": must be a number of files, such as 30");
+        }
+        Message effects = new ContractEffects(Hdfs.connect(context.hdfs()))
+                .compare(contract, Integer.parseInt(count), Long.MAX_VALUE);
+        context.out().println(effects.english());
+    }
+
+    /** What would become of a file. It has a trial if its rows were read, and an obstacle unless they would count. */
+    record Outcome(String name, Optional<ContractTrial> trial, Optional<UnreadableFileException> obstacle) {
+        Optional<Question> question() {
+            return obstacle.flatMap(UnreadableFileException::question);
+        }
+    }
+
+    private void tryFiles(DatasetContract contract) throws WrongInputException, IOException {
+        TrialText text = new TrialText(context.out(), watch ? WATCHED_EXAMPLES : 1);
+        List<Outcome> outcomes = new ArrayList<>();
+        try {
+            for (String file : files) {
+                Outcome outcome = outcome(contract, file);
+                outcomes.add(outcome);
+                if (!json) {
+                    text.print(outcome, contract);
+                }
+            }
+        } finally {
+            if (json) {
+                context.out().println(TrialJson.of(outcomes, contract));
+            }
+        }
+        long waiting = outcomes.stream()
+                .filter(outcome -> outcome.question().isPresent())
+                .count();
+        long refused = outcomes.stream()
+                        .filter(outcome -> outcome.obstacle().isPresent())
+                        .count()
+                - waiting;
+        long partial = outcomes.stream()
+                .flatMap(outcome -> outcome.trial().stream())
+                .filter(trial -> trial.rejected() > 0)
+                .count();
+        String ofAll = " of " + files.size() + " files would ";
+        if (refused > 0) {
+            throw new WrongInputException(refused + ofAll + "be refused");
+        }
+        if (waiting > 0) {
+            throw new WrongInputException(waiting + ofAll + "wait for an answer");
+        }
+        if (partial > 0 && strict) {
+            throw new WrongInputException(partial + ofAll + "have rejected rows");
+        }
+    }
+
+    private Outcome outcome(DatasetContract contract, String name) throws WrongInputException, IOException {
+        long rows = shown.equals("all") ? Long.MAX_VALUE : Long.parseLong(shown);
+        try {
+            Inspection inspection = new InspectContent(contract, Long.MAX_VALUE)
+                    .inspect(context.file(name).original());
+            ContractTrial trial =
+                    ContractTrial.of(contract, context.withCompanions(name, contract, inspection), inspection, rows);
+            return new Outcome(
+                    name,
+                    Optional.of(trial),
+                    contract.fileRules().permit(trial.rows(), trial.rejected())
+                            ? Optional.empty()
+                            : Optional.of(new UnreadableFileException("limits", Message.of("try.file-rules"))));
+        } catch (UnreadableFileException e) {
+            return new Outcome(name, Optional.empty(), Optional.of(e));
+        }
+    }
+
+    /** What people call the stored columns: their headers, or else their names. */
+    static List<String> headers(ContractTrial trial, DatasetContract contract) {
+        Map<String, String> declared =
+                contract.columns().stream().collect(Collectors.toMap(Column::name, Column::source));
+        return trial.stored().result().columns().stream()
+                .map(column -> declared.getOrDefault(column.name(), column.name()))
+                .toList();
+    }
+}

@@ -1,0 +1,5 @@
+/** Verbs for files and rows. */
+@NullMarked
+package io.landfall.cli.data;
+
+import org.jspecify.annotations.NullMarked;

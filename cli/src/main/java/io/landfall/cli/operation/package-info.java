@@ -1,0 +1,5 @@
+/** Verbs for releases and backups. */
+@NullMarked
+package io.landfall.cli.operation;
+
+import org.jspecify.annotations.NullMarked;

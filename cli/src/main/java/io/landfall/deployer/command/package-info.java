@@ -1,0 +1,5 @@
+/** Main classes of the command line, under their released names. */
+@NullMarked
+package io.landfall.deployer.command;
+
+import org.jspecify.annotations.NullMarked;

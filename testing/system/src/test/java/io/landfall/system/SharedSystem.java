@@ -1,0 +1,100 @@
+package io.landfall.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.chat.ChatServer;
+import io.landfall.contract.settings.Setting;
+import io.landfall.system.LocalCluster.Said;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.support.TypeBasedParameterResolver;
+
+/**
+ * One whole Landfall for several test classes, because a start costs more than most tests. It ends after the last test of
+ * the module. Its first start has secrets, metrics and the most detailed logs.
+ */
+public final class SharedSystem implements AutoCloseable {
+    /** Order of the first class that uses it. These classes need {@code @Execution(SAME_THREAD)}, so that they take turns. */
+    public static final int ORDER = Order.DEFAULT + 1;
+
+    private final Path folder;
+    private final ChatServer telegram;
+    private final LocalCluster cluster;
+    private @Nullable Said demo;
+
+    private SharedSystem() throws IOException {
+        folder = Files.createTempDirectory(Path.of("target"), "system-").toAbsolutePath();
+        Path datasets = Files.createDirectories(folder.resolve("datasets"));
+        for (String dataset : List.of("climate-daily", "climate-hourly", "vehicle-recording")) {
+            String name = dataset + ".odcs.yaml";
+            Files.copy(Path.of("../../datasets", name), datasets.resolve(name));
+        }
+        telegram = ChatServer.start(0, folder.resolve("chat"), Secrets.TOKEN);
+        Map<String, String> settings = new TreeMap<>(Secrets.settings(telegram.address()));
+        settings.put(Setting.METRICS.variable(), "on");
+        settings.put(Setting.DATASETS.variable(), datasets.toString());
+        settings.put(Setting.RANGE_SIZE.variable(), "256KB");
+        settings.put(Setting.SETTLE.variable(), "1s");
+        cluster = LocalCluster.in(folder.resolve("var"), settings);
+    }
+
+    /** Passes the system to methods that have a parameter of its type. */
+    public static final class Resolver extends TypeBasedParameterResolver<SharedSystem> {
+        @Override
+        public SharedSystem resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            return context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).computeIfAbsent(SharedSystem.class);
+        }
+    }
+
+    /** The folder with its {@code var/} and {@code datasets/}. It stays until the next clean build, for its logs. */
+    public Path folder() {
+        return folder;
+    }
+
+    /** Its processes and commands. */
+    public LocalCluster cluster() {
+        return cluster;
+    }
+
+    /** The address of the chat that stands in for Telegram. */
+    public URI chat() {
+        return telegram.address();
+    }
+
+    /** Starts it with the demonstration, unless that was done; returns what the command printed. */
+    public Said demo() {
+        if (demo == null) {
+            demo = cluster.command("demo");
+        }
+        assertThat(demo.exitCode()).as(demo.toString()).isZero();
+        return demo;
+    }
+
+    /** From its next start on, it spends no time on metrics, detailed logs and mail. */
+    public void useDefaults() {
+        List.of(
+                        Setting.METRICS,
+                        Setting.LOG_LEVEL,
+                        Setting.MAIL_SERVER,
+                        Setting.MAIL_PASSWORD,
+                        Setting.MAIL_FROM,
+                        Setting.MAIL_TO)
+                .forEach(cluster::unset);
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (telegram) {
+            cluster.close();
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.landfall.system.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.chat.Browser;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+
+/** What a newcomer does on the web page, in a real browser and with every real process behind it. */
+final class PageTrial {
+    private static final String ROWS = IntStream.rangeClosed(1, 60)
+            .mapToObj(row -> "Пост %d;%02d.%02d.2026;%s".formatted(row % 3, 1 + row % 28, 1 + row % 12, level(row)))
+            .collect(Collectors.joining("\n", "Станция;Дата;Уровень, м\n", "\n"));
+
+    private final URI page;
+    private final Path folder;
+
+    PageTrial(URI page, Path folder) {
+        this.page = page;
+        this.folder = folder;
+    }
+
+    private static String level(int row) {
+        return row % 20 == 7 ? "3o" + row : "3," + row;
+    }
+
+    void run() throws Exception {
+        try (Browser desktop = Browser.start(folder.resolve("desktop"), false)) {
+            walk(desktop, "en", "Уровни рек 2026", ROWS, "Sent.");
+        }
+        try (Browser phone = Browser.start(folder.resolve("phone"), true)) {
+            phone.phone(390, 844);
+            walk(phone, "ru", "Озёра 2026", ROWS.replace("Уровень", "Глубина"), "Отправлено.");
+        }
+    }
+
+    private void walk(Browser browser, String language, String name, String rows, String sent) throws Exception {
+        Path file = Files.writeString(folder.resolve(name + ".csv"), rows.replace("Пост", name));
+        browser.driver().get(page.toString());
+        browser.await(".languages [lang=" + language + "]").click();
+        browser.await("html[lang=" + language + "]");
+        browser.driver().findElement(By.id("chosen")).sendKeys(file.toString());
+
+        browser.await("tr.proposed a", name).click();
+        browser.await("main a.main").click();
+        browser.await(".sample td", name + " 1");
+        browser.screenshot("proposal-" + language);
+        browser.await("button.main").click();
+
+        browser.await("tr.partly a", name).click();
+        browser.await("main a[href^='/rejects/']").click();
+        for (int row = 0; row < 3; row++) {
+            WebElement wrong = browser.all("[aria-invalid=true]").get(row);
+            String value = Objects.requireNonNull(wrong.getAttribute("value"));
+            wrong.sendKeys(Keys.chord(Keys.CONTROL, "a"), value.replace("o", ","));
+        }
+        browser.screenshot("corrected-" + language);
+        browser.await("#correct").click();
+        browser.await("#notice", sent);
+
+        browser.driver().get(page.toString());
+        browser.await("tr.stored a", name).click();
+        assertThat(browser.await(".numbers").getText()).contains("60").doesNotContain("57");
+        browser.await(".sample td", name + " 1");
+        URI report = URI.create(browser.await("main a[href$='/pdf']").getAttribute("href"));
+        browser.screenshot("stored-" + language);
+        assertThat(download(report)).startsWith("%PDF");
+    }
+
+    private static String download(URI address) throws IOException, InterruptedException {
+        HttpResponse<byte[]> answer = HttpClient.newHttpClient()
+                .send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofByteArray());
+        return new String(answer.body(), StandardCharsets.ISO_8859_1);
+    }
+}

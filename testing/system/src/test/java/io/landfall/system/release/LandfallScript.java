@@ -1,0 +1,104 @@
+package io.landfall.system.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.cli.CommandTree;
+import io.landfall.cli.Word.Needs;
+import io.landfall.cli.context.LocalContext;
+import io.landfall.contract.settings.Setting;
+import io.landfall.deployer.terminal.Terminal;
+import io.landfall.local.system.Home;
+import io.landfall.system.LocalCluster;
+import io.landfall.system.LocalCluster.Said;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+
+/** Calls {@code ./landfall} for a test's cluster. The script sees a tree without {@code pom.xml}, so it never starts a build. */
+final class LandfallScript implements AutoCloseable {
+    private static final Set<String> HIDDEN = Set.of("pom.xml", ".env", "var", "target");
+    private static final long TIMEOUT_MINUTES = 5;
+
+    private final LocalCluster cluster;
+    private final Path folder;
+    private final Map<String, CommandLine> launcherVerbs;
+    private final List<Path> links = new ArrayList<>();
+
+    LandfallScript(LocalCluster cluster, Path folder) throws IOException {
+        this.cluster = cluster;
+        this.folder = Files.createDirectories(folder);
+        Home home = cluster.system().settings().home();
+        Terminal terminal = new Terminal(System.out, System.err, false, false);
+        this.launcherVerbs = new TreeMap<>(new CommandTree(new LocalContext(home, Map.of(), terminal))
+                .line(Needs.LOCAL_RUN)
+                .getSubcommands());
+        launcherVerbs.remove("help"); // the script answers it
+        try (Stream<Path> children = Files.list(home.root())) {
+            for (Path child : children.toList()) {
+                if (!HIDDEN.contains(child.getFileName().toString())) {
+                    links.add(Files.createSymbolicLink(folder.resolve(child.getFileName()), child));
+                }
+            }
+        }
+    }
+
+    /** Calls the launcher's verbs in this process, which saves the start of a JVM, and all others through the script. */
+    Said call(String... arguments) throws IOException, InterruptedException {
+        return launcherVerbs.containsKey(arguments[0]) ? cluster.command(arguments) : run("landfall", "", arguments);
+    }
+
+    /** The help text of a command, such as {@code report check}. */
+    String help(String command) throws IOException, InterruptedException {
+        CommandLine verb = launcherVerbs.get(command);
+        if (verb != null) {
+            return verb.getUsageMessage(CommandLine.Help.Ansi.OFF);
+        }
+        Said help = run("landfall", "", (command + " --help").split(" ", -1));
+        assertThat(help.exitCode()).as("%s: %s", command, help).isZero();
+        return help.out();
+    }
+
+    /** Starts a script of the tree with this standard input. */
+    Said run(String script, String input, String... arguments) throws IOException, InterruptedException {
+        Path out = folder.resolve("stdout");
+        Path err = folder.resolve("stderr");
+        ProcessBuilder builder = new ProcessBuilder(folder.resolve(script).toString())
+                .directory(folder.toFile())
+                .redirectInput(Files.writeString(folder.resolve("stdin"), input).toFile())
+                .redirectOutput(out.toFile())
+                .redirectError(err.toFile());
+        builder.command().addAll(List.of(arguments));
+        builder.environment().keySet().removeIf(name -> name.startsWith("LANDFALL_"));
+        builder.environment().put("TZ", "UTC"); // as when a fixture is recorded
+        for (Setting setting : Setting.values()) {
+            if (!cluster.setting(setting).equals(setting.defaultValue())) {
+                builder.environment().put(setting.variable(), cluster.setting(setting));
+            }
+        }
+        Process process = builder.start();
+        try {
+            assertThat(process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES))
+                    .as("%s ends", builder.command())
+                    .isTrue();
+            return new Said(process.exitValue(), Files.readString(out), Files.readString(err));
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    /** JUnit warns of each link that it finds in a temporary folder. */
+    @Override
+    public void close() throws IOException {
+        for (Path link : links) {
+            Files.delete(link);
+        }
+    }
+}
