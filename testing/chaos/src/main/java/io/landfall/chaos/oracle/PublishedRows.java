@@ -59,7 +59,7 @@ public final class PublishedRows implements AutoCloseable {
      *
      * @param datasets a name, or {@link #ALL}
      */
-    List<String> torn(String datasets) throws SQLException {
+    public List<String> torn(String datasets) throws SQLException {
         List<String> tables = texts(
                 "SELECT quote_ident(name) FROM landfall.tables WHERE dataset LIKE '" + datasets + "' ORDER BY name");
         return tables.isEmpty()
