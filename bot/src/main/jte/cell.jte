@@ -1,15 +1,10 @@
-@import io.landfall.contract.json.Json
-@import io.landfall.contract.text.FormulaEscape
-@param String column
-@param String text
-@param boolean isFaulty
-<%-- Browsers change line breaks and NUL in a field, so data-text has the exact text as JSON. --%>
-!{int width = Math.max(6, Math.min(30, text.lines().mapToInt(String::length).max().orElse(0)));}
-<td data-text="${Json.pretty(text)}" data-signed="${String.valueOf(FormulaEscape.isSigned(text))}">
-  @if(text.contains("\n") || text.contains("\r"))
-    <%-- HTML drops the first line break of a textarea. --%>
-    <textarea rows="${Math.min(6, (text + " ").lines().count())}" cols="${width}" aria-label="${column}" aria-invalid="${String.valueOf(isFaulty)}">${"\n" + text}</textarea>
+@import io.landfall.bot.rows.RejectsView
+@param RejectsView.Cell cell
+<label><bdi>${cell.title()}</bdi>
+  @if(cell.isLong())
+    <%-- HTML drops the first line break of a textarea, and turns the others into LF. --%>
+    <textarea cols="${cell.width()}" data-column="${cell.column()}" data-crlf="${cell.text().contains("\r\n") ? "true" : "false"}" aria-invalid="${String.valueOf(cell.isFaulty())}">${"\n" + cell.text()}</textarea>
   @else
-    <input value="${text}" size="${width}" aria-label="${column}" aria-invalid="${String.valueOf(isFaulty)}">
+    <input type="text" value="${cell.text()}" size="${cell.width()}" data-column="${cell.column()}" aria-invalid="${String.valueOf(cell.isFaulty())}" autocomplete="off">
   @endif
-</td>
+</label>

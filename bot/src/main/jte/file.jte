@@ -61,7 +61,7 @@
   @endif
   @if(!file.rejects().isEmpty())
     <h2>${texts.get("why-rejected")}</h2>
-    @if(!file.state().equals("failed"))
+    @if(!file.state().equals("failed") || file.message().code().equals("file.many-rejected"))
       <p><a class="button" href="/rejects/${file.file().dataset()}/${file.file().fileId()}">${texts.get("rejects.correct")}</a></p>
     @endif
     <table>
@@ -108,6 +108,9 @@
         <li>${texts.said(note)}</li>
       @endfor
     </ul>
+    @if(successor.isEmpty() && file.notes().stream().anyMatch(note -> note.code().startsWith("correction.note.")))
+      <p><a href="/rejects/${file.file().dataset()}/${file.file().fileId()}">${texts.get("rejects.made")}</a></p>
+    @endif
   @endif
   @if(!file.stages().isEmpty())
     <h2>${texts.get("stages")}</h2>

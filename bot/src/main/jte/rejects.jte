@@ -1,43 +1,49 @@
 @import io.landfall.bot.person.Person
+@import io.landfall.bot.rows.RejectsView
 @import io.landfall.bot.text.Texts
-@import io.landfall.contract.ledger.RejectedRows
+@import java.util.List
 @import java.util.Optional
 @param Texts texts
 @param Person person
-@param Optional<RejectedRows> rejects
+@param Optional<RejectsView> rejects
 @param String message
-@template.layout(texts = texts, person = person, title = texts.get("rejects"), content = @`
+@template.layout(texts = texts, person = person, title = texts.get("rejects"), assets = List.of("rejects.css", "rejects.js"), content = @`
   @if(rejects.isEmpty())
     <p class="back"><a href="/">${texts.get("files")}</a></p>
     <h1>${texts.get("rejects")}</h1>
     @template.pending(texts = texts, message = message)
   @else
-    !{RejectedRows found = rejects.get();}
-    <p class="back"><a href="/files/${found.file().key()}"><bdi>${found.file().name()}</bdi></a></p>
+    !{RejectsView view = rejects.get();}
+    <p class="back"><a href="/files/${view.found().file().key()}"><bdi>${view.found().file().name()}</bdi></a></p>
     <h1>${texts.get("rejects")}</h1>
-    <p>${texts.get("rejects.how")}@if(found.all() > found.rows().size()) ${texts.get("rejects.more", found.rows().size(), found.all())}@endif</p>
-    <div class="wide" id="rejects" data-dataset="${found.file().dataset()}" data-file="${found.file().name()}"
-        data-generation="${found.file().generation()}" data-sent="${texts.get("rejects.sent")}">
-      <table class="rejects">
-        <thead><tr>
-          <th class="number">${texts.get("line")}</th><th>${texts.get("reason")}</th>
-          @for(String column : found.columns())
-            <th data-column="${column}">${column}</th>
+    <div id="rejects" data-etag="${view.etag()}">
+      @if(view.found().all() == 0)
+        <p id="none" class="message">${texts.get("rejects.none")} <a href="/">${texts.get("rejects.to-files")}</a></p>
+      @else
+        <p>${texts.get("rejects.how", view.found().all())}</p>
+        @for(var cause : view.overview().causes())
+          @template.rejectCause(texts = texts, view = view, cause = cause)
+        @endfor
+        @template.rejectRows(texts = texts, view = view)
+      @endif
+      @if(!view.overview().corrections().isEmpty())
+        <h2>${texts.get("rejects.made")}</h2>
+        <ul id="made">
+          @for(var made : view.overview().corrections())
+            <li><bdi>${texts.said(made)}</bdi></li>
           @endfor
-        </tr></thead>
-        <tbody>
-          @for(RejectedRows.Row row : found.rows())
-            <tr data-row="${row.row()}">
-              <td class="number">${row.line().map(texts::number).orElse("")}</td><td class="reason">${texts.said(row.coded())}</td>
-              @for(int column = 0; column < row.texts().size(); column++)
-                @template.cell(column = found.columns().get(column), text = row.texts().get(column), isFaulty = row.faulty().contains(column))
-              @endfor
-            </tr>
+        </ul>
+        <p><button id="undo" class="danger" data-post="${view.path()}/reprocess?withoutCorrections=true" data-confirm="${texts.get("rejects.undo.sure")}">${texts.get("rejects.undo")}</button></p>
+      @endif
+      @if(!view.overview().lasting().isEmpty())
+        <h2>${texts.get("rejects.lasting.all")}</h2>
+        <ul id="lasting">
+          @for(var lasting : view.overview().lasting())
+            <li><bdi>${texts.said(lasting.replacement().inWords(lasting.title()))}</bdi>
+              <button data-post="${view.stop(lasting.replacement())}" data-then="${view.path()}">${texts.get("rejects.lasting.stop")}</button></li>
           @endfor
-        </tbody>
-      </table>
+        </ul>
+      @endif
     </div>
-    <p class="actions"><button id="correct" disabled>${texts.get("rejects.send")}</button>
-      <a class="button" href="/rejects/${found.file().dataset()}/${found.file().fileId()}/workbook">${texts.get("rejects.workbook")}</a></p>
   @endif
 `)

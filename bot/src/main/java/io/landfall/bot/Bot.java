@@ -211,7 +211,7 @@ final class Bot implements AutoCloseable {
                 Pages.language(),
                 new FilePages(database, files, questions, datasets, reports, webCommands, settings.eraseAfter()),
                 new SamplePages(webCommands, hdfs, datasets),
-                new RejectPages(webCommands, hdfs),
+                new RejectPages(database, webCommands, hdfs),
                 new Uploads(inbox, webCommands),
                 new DatasetPages(database, datasets, paused, hdfs, webCommands),
                 new MessagePages(hdfs, settings.kafka(), webCommands),

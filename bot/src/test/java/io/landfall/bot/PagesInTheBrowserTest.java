@@ -19,7 +19,6 @@ import io.landfall.contract.store.ProposedContract;
 import io.landfall.contract.store.ProposedContract.Question;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -32,14 +31,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
-import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** The pages in a real browser. {@code -Dscreenshots} leaves pictures of them in {@code target/screenshots}. */
@@ -257,49 +254,6 @@ final class PagesInTheBrowserTest {
     }
 
     @Test
-    void sendsWhatWasCorrectedWithTheKeyboardOnly() throws Exception {
-        browser.size(1200, 900);
-        FileRef weather = TestEvents.file("weather.csv");
-        browser.driver()
-                .get(address("/rejects/" + weather.dataset() + "/" + weather.fileId())
-                        .toString());
-        browser.await("[aria-invalid=true]").sendKeys(Keys.chord(Keys.CONTROL, "a"), "3.5", Keys.TAB);
-        browser.await("#correct:enabled").sendKeys(Keys.ENTER);
-        browser.await("#notice");
-        assertThat(sentTo(weather.dataset()))
-                .isEqualTo("\uFEFF\"_file\",\"_generation\",\"_row\",\"level\",\"station\"\r\n"
-                        + "\"weather.csv\",\"1\",\"7\",\"3.5\",\"A1\"");
-    }
-
-    @Test
-    void sendsUntouchedCellsBackExactlyAndShowsTheLine() throws Exception {
-        FileRef file = new FileRef("diary", FileRef.idOf("diary", "may.csv"), 1, "may.csv");
-        List<String> untouched =
-                List.of("a\nb", "\r\na\rb\n", " \ta\u00A0 ", "a\0\u0085b", "</textarea>&amp;\n", "'=A1", "=A1", "");
-        List<String> texts =
-                Stream.concat(Stream.of("=six", "\r\none"), untouched.stream()).toList();
-        hdfs.write(
-                Layout.rejects("diary", file.fileId()),
-                new RejectedRows(
-                        file,
-                        List.of("a", "b", "c", "d", "e", "f", "g", "h", "i", "j"),
-                        List.of(new RejectedRows.Row(3, 12, Message.text("too long"), List.of(0), texts)),
-                        1));
-        open("/rejects/diary/" + file.fileId());
-
-        assertThat(browser.await("td.number").getText()).isEqualTo("12");
-        browser.await("[aria-label=a]").sendKeys(Keys.chord(Keys.CONTROL, "a"), "'6");
-        browser.await("[aria-label=b]").sendKeys(Keys.ENTER, "two");
-        browser.await("[aria-label=d]").sendKeys("x", Keys.BACK_SPACE);
-        browser.screenshot("rejects-line-breaks");
-        browser.await("#correct:enabled").click();
-        browser.await("#notice");
-
-        assertThat(sentTo("diary"))
-                .endsWith("\"3\",\"''6\",\"\r\none\r\ntwo\",\"" + String.join("\",\"", untouched) + "\"");
-    }
-
-    @Test
     void showsResultsThatComeLateWithoutSendingTheirCommandsAgain(@TempDir Path other) throws Exception {
         try (LoneBot slow = new LoneBot(other, hdfs.address());
                 WebServer its = slow.bot.pages(0)) {
@@ -320,15 +274,6 @@ final class PagesInTheBrowserTest {
             slow.answer(rejects, any -> "done", EventData.Outcome.DONE);
             assertThat(browser.await("[aria-invalid=true]").getAttribute("value"))
                     .isEqualTo("3o5");
-        }
-    }
-
-    private static String sentTo(String dataset) throws Exception {
-        try (Stream<Path> files = Files.list(folder.resolve("inbox").resolve(dataset))) {
-            return Files.readString(
-                    files.filter(file -> file.getFileName().toString().startsWith(dataset + ".rejects "))
-                            .findFirst()
-                            .orElseThrow());
         }
     }
 }

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.FileCorrected;
 import io.landfall.contract.event.EventType;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.ledger.RejectedRows;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.correction.ExportRejects;
 import io.landfall.job.correction.ExportRejects.Written;
@@ -262,8 +264,15 @@ class CorrectionTest {
                 "texts.csv",
                 "№;Глубина;Место\nx;1;\"a\r\nb\"\nx;1; \t\7_x000D_ \nx;1;'=A1\n".getBytes(CYRILLIC));
         LedgerEntry entry = job.closed("wells", "texts.csv", 1);
-        assertThat(new ExportRejects(Hdfs.connect(job.hdfs().root()))
-                        .first(entry)
+        job.ask(
+                "lines",
+                "rejects",
+                Map.of("dataset", "wells", "fileId", entry.file().fileId()));
+        assertThat(Json.read(
+                                Hdfs.connect(job.hdfs().root())
+                                        .readExisting(Layout.rejects(
+                                                "wells", entry.file().fileId())),
+                                RejectedRows.class)
                         .rows())
                 .extracting(row -> row.line().orElseThrow())
                 .containsExactly(2L, 4L, 5L);

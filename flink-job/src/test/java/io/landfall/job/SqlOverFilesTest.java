@@ -148,7 +148,7 @@ class SqlOverFilesTest {
         assertThat(entry.rows()).isEqualTo(new RowCounts(ROWS, ROWS - 12, 9, 3));
         assertThat(entry.rejectsByRule()).isEqualTo(Map.of("total:type", 5L, ":sum", 4L));
         assertThat(entry.firstRejects().get(1).toString()).contains("1001", "water and oil make");
-        assertThat(entry.notes()).containsExactly("dry: 11 rows, first row 300: no water");
+        assertThat(entry.notes()).containsExactly("dry: 11 rows, first row 301: no water");
 
         List<Integer> stored = IntStream.rangeClosed(1, ROWS)
                 .filter(row -> row % 700 != 0 && row % 500 != 0)

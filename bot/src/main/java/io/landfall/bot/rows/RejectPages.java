@@ -4,10 +4,12 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
+import io.landfall.bot.database.Database;
 import io.landfall.bot.web.Download;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
+import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.CommandResult;
@@ -15,27 +17,24 @@ import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
+import io.landfall.contract.ledger.RejectOverview;
+import io.landfall.contract.ledger.RejectOverview.Filter;
 import io.landfall.contract.ledger.RejectedRows;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.IntStream;
 
-/**
- * The rejected rows of a file as a table to write in. The page sends corrected rows back as any other file with corrections:
- * through the inbox.
- */
+/** The rejected rows of a file by cause and value, and the commands that correct or drop them. */
 public final class RejectPages implements WebFeature {
+    private final Database database;
     private final WebCommands commands;
     private final LedgerFiles hdfs;
 
     /** Takes its parts. */
-    public RejectPages(WebCommands commands, LedgerFiles hdfs) {
+    public RejectPages(Database database, WebCommands commands, LedgerFiles hdfs) {
+        this.database = database;
         this.commands = commands;
         this.hdfs = hdfs;
     }
@@ -44,29 +43,20 @@ public final class RejectPages implements WebFeature {
     public void addTo(JavalinDefaultRoutingApi routes) {
         routes.get("/rejects/{dataset}/{fileId}", this::show);
         routes.get("/rejects/{dataset}/{fileId}/workbook", this::download);
+        for (Verb verb : List.of(Verb.SUBSTITUTE, Verb.UNSUBSTITUTE, Verb.CORRECT, Verb.DROP, Verb.REPROCESS)) {
+            routes.post(
+                    "/rejects/{dataset}/{fileId}/" + verb.word(),
+                    context -> commands.answerForm(context, request(context, verb, verb.arguments())));
+        }
     }
 
-    /** Recordings have hundreds of columns: those with a fault stand first. */
-    private static RejectedRows faultyFirst(RejectedRows rejects) {
-        Set<Integer> faulty = new TreeSet<>();
-        rejects.rows().forEach(row -> faulty.addAll(row.faulty()));
-        List<Integer> order = new ArrayList<>(faulty);
-        IntStream.range(0, rejects.columns().size())
-                .filter(column -> !faulty.contains(column))
-                .forEach(order::add);
-        return new RejectedRows(
-                rejects.file(),
-                order.stream().map(rejects.columns()::get).toList(),
-                rejects.rows().stream()
-                        .map(row -> new RejectedRows.Row(
-                                row.row(),
-                                row.line(),
-                                row.reason(),
-                                row.faulty().stream().map(order::indexOf).toList(),
-                                order.stream().map(row.texts()::get).toList(),
-                                row.coded()))
-                        .toList(),
-                rejects.all());
+    /** A request with those arguments that the address has. */
+    private static Request request(Context context, Verb verb, List<Argument<?>> wanted) {
+        Map<String, String> file = file(context);
+        Map<String, String> arguments = new TreeMap<>();
+        wanted.forEach(argument ->
+                arguments.computeIfAbsent(argument.key(), key -> file.getOrDefault(key, context.queryParam(key))));
+        return new Request(verb, arguments);
     }
 
     /** The arguments of a command for the file that a page is about. */
@@ -101,23 +91,57 @@ public final class RejectPages implements WebFeature {
     }
 
     private void show(Context context) throws IOException, InterruptedException {
-        Map<String, String> arguments = file(context);
-        String dataset = context.pathParam("dataset");
-        String fileId = context.pathParam("fileId");
-        Optional<CommandResult> result = commands.read(context, new Request(Verb.REJECTS, arguments));
+        Request request = request(
+                context,
+                Verb.REJECTS,
+                List.of(
+                        Argument.DATASET,
+                        Argument.FILE_ID,
+                        Argument.COLUMN,
+                        Argument.RULE,
+                        Argument.VALUE,
+                        Argument.SKIP));
+        String etag = etag(request.get(Argument.FILE_ID));
+        if (etag.equals(context.header("If-None-Match"))) {
+            context.status(HttpStatus.NOT_MODIFIED);
+            return;
+        }
+        Optional<CommandResult> result = commands.read(context, request);
         Optional<RejectedRows> rows =
                 result.filter(of -> of.outcome() == Outcome.DONE).isPresent()
-                        ? hdfs.read(Layout.rejects(dataset, fileId))
-                                .map(json -> faultyFirst(Json.read(json, RejectedRows.class)))
+                        ? hdfs.read(Layout.rejects(request.get(Argument.DATASET), request.get(Argument.FILE_ID)))
+                                .map(json -> Json.read(json, RejectedRows.class))
                         : Optional.empty();
-        render(context, rows, message(context, result));
+        if (rows.flatMap(RejectedRows::overview)
+                .filter(overview -> !answers(overview, request))
+                .isPresent()) {
+            render(context, Optional.empty(), ""); // the rows of another reader came between; the page asks again
+            return;
+        }
+        render(context, rows.map(found -> RejectsView.of(found, etag)), message(context, result));
+    }
+
+    private static boolean answers(RejectOverview overview, Request request) {
+        return overview.filter().equals(Filter.of(request.arguments()))
+                && overview.skip() == request.find(Argument.SKIP).orElse(0L);
+    }
+
+    /** Changes when a generation of the file has been processed, so that an open page makes the job read it only then. */
+    private String etag(String fileId) {
+        return "\""
+                + database.inTransaction(transaction -> transaction.first(
+                                "select count(*) from landed_file where file_id = ? and not in_working",
+                                row -> row.getLong(1),
+                                fileId))
+                        .orElseThrow()
+                + "\"";
     }
 
     private static String message(Context context, Optional<CommandResult> result) {
         return result.map(CommandResult::coded).map(Pages.texts(context)::said).orElse("");
     }
 
-    private static void render(Context context, Optional<RejectedRows> rows, String message) {
+    private static void render(Context context, Optional<RejectsView> rows, String message) {
         Pages.show(context, "rejects", Map.of("rejects", rows, "message", message));
     }
 }

@@ -9,6 +9,10 @@ function tell(text, bad) {
   notice.hidden = !text;
 }
 
+// The notice lies over the page.
+notice.addEventListener("click", () => getSelection().isCollapsed && tell(""));
+document.addEventListener("keydown", (event) => event.key === "Escape" && tell(""));
+
 /** Shows times in the reader's language and time zone. */
 function showTimes(page) {
   const format = new Intl.DateTimeFormat(document.documentElement.lang, { dateStyle: "medium", timeStyle: "medium" });
@@ -32,7 +36,7 @@ const edited = new WeakSet();
 document.addEventListener("input", (event) => edited.add(event.target));
 
 /** Buttons and forms whose command has no result yet. */
-const sending = new WeakSet();
+const sending = new Set();
 
 function renewNode(old, fresh) {
   if (old.nodeType !== Node.ELEMENT_NODE) {
@@ -104,7 +108,11 @@ function renew(shown, fresh) {
 /** Shows in an element what an address answers. Content with data-etag is only sent again if that has changed. */
 const newestLoad = new WeakMap();
 async function load(element, address) {
-  const etag = element.querySelector("[data-etag]")?.dataset.etag;
+  const tagged = element.querySelector("[data-etag]");
+  if (tagged && [...sending].some((source) => tagged.contains(source))) {
+    return; // the update would leave that form out, and not come again; one follows the command
+  }
+  const etag = tagged?.dataset.etag;
   const asked = fetch(address, { headers: etag ? { "If-None-Match": etag } : {} });
   newestLoad.set(element, asked);
   const text = await asked.then((answer) => answer.ok && answer.text()).catch(() => undefined);
@@ -121,7 +129,7 @@ const isFailure = /^\/tables\/.|\/workbook$/.test(location.pathname);
 
 /** Loads what the page shows again. */
 async function refresh() {
-  if (!isFailure && !document.getElementById("rejects")) {
+  if (!isFailure) {
     await load(document.getElementById("content"), location.href);
     loadParts();
   }
@@ -172,6 +180,26 @@ async function command(address, body, show = tell) {
   return answer.ok;
 }
 
+/** Sends the command of a button or form, which gets the event "done" after a success. */
+async function send(source, controls, address, body) {
+  const focused = document.activeElement;
+  controls.forEach((control) => { control.disabled = true; });
+  sending.add(source);
+  const isDone = await command(address, body);
+  sending.delete(source);
+  controls.forEach((control) => { control.disabled = false; });
+  if (isDone) {
+    controls.forEach((control) => edited.delete(control));
+    source.dispatchEvent(new Event("done", { bubbles: true }));
+    if (source.hasAttribute("data-then")) {
+      location.assign(source.getAttribute("data-then"));
+    }
+  } else if (document.activeElement === document.body) {
+    focused.focus();
+  }
+  refresh();
+}
+
 /** Buttons that send a command, and show what came of it. */
 document.addEventListener("click", async (event) => {
   const button = event.target.closest("[data-post]");
@@ -189,15 +217,7 @@ document.addEventListener("click", async (event) => {
   if (button.dataset.confirm && !confirm(button.dataset.confirm)) {
     return;
   }
-  button.disabled = true;
-  sending.add(button);
-  const isDone = await command(button.dataset.post, body);
-  sending.delete(button);
-  button.disabled = false;
-  if (isDone && button.dataset.then) {
-    location.assign(button.dataset.then);
-  }
-  refresh();
+  await send(button, [button], button.dataset.post, body);
 });
 
 /** Forms that send a command, and show what came of it. */
@@ -212,20 +232,7 @@ document.addEventListener("submit", async (event) => {
     return;
   }
   const body = new URLSearchParams(new FormData(form, event.submitter));
-  const controls = [...form.elements].filter((control) => !control.disabled);
-  controls.forEach((control) => { control.disabled = true; });
-  sending.add(form);
-  const isDone = await command(address, body);
-  sending.delete(form);
-  controls.forEach((control) => { control.disabled = false; });
-  if (isDone) {
-    controls.forEach((control) => edited.delete(control));
-    form.dispatchEvent(new Event("done", { bubbles: true }));
-    if (form.hasAttribute("data-then")) {
-      location.assign(form.getAttribute("data-then"));
-    }
-  }
-  refresh();
+  await send(form, [...form.elements].filter((control) => !control.disabled), address, body);
 });
 
 document.addEventListener("change", (event) => {
@@ -266,58 +273,6 @@ for (const kind of ["dragover", "dragleave", "drop"]) {
     }
   });
 }
-
-/** The text of a cell for the table of corrections: exactly what it was, unless somebody changed it. */
-function cellText(cell) {
-  const before = JSON.parse(cell.dataset.text);
-  const field = cell.querySelector(".changed");
-  if (!field) {
-    return before;
-  }
-  const text = field.value.replaceAll("\n", before.match(/\r\n?|\n/)?.[0] ?? "\n");
-  return cell.dataset.signed === "true" && text.startsWith("'") ? `'${text}` : text; // see FormulaEscape.unescape
-}
-
-/** A table of corrected rows, as ./landfall rejects writes it. */
-function corrections(table, rows) {
-  const quoted = (text) => `"${text.replaceAll('"', '""')}"`;
-  const columns = [...table.querySelectorAll("[data-column]")].map((column) => column.dataset.column);
-  const lines = rows.map((row) => [
-    table.dataset.file,
-    table.dataset.generation,
-    row.dataset.row,
-    ...[...row.querySelectorAll("[data-text]")].map(cellText),
-  ]);
-  const text = [["_file", "_generation", "_row", ...columns], ...lines].map((line) => line.map(quoted).join(",")).join("\r\n");
-  return `\uFEFF${text}`; // otherwise the charset is guessed
-}
-
-document.addEventListener("input", (event) => {
-  const table = event.target.closest("#rejects");
-  if (table) {
-    event.target.classList.toggle("changed", event.target.value !== event.target.defaultValue);
-    document.getElementById("correct").disabled = !table.querySelector(".changed");
-  }
-});
-
-document.addEventListener("click", async (event) => {
-  if (event.target.id !== "correct") {
-    return;
-  }
-  const table = document.getElementById("rejects");
-  const rows = [...table.querySelectorAll("tr[data-row]")].filter((row) => row.querySelector(".changed"));
-  const { dataset } = table.dataset;
-  event.target.disabled = true;
-  const name = `${dataset}.rejects ${new Date().toISOString().replaceAll(":", "-")}.csv`;
-  const answer = await request(`/inbox/${dataset}/${encodeURIComponent(name)}`, { method: "PUT", body: corrections(table, rows) });
-  if (!answer.ok) {
-    event.target.disabled = false;
-    tell(await answer.text(), true);
-    return;
-  }
-  rows.forEach((row) => row.remove());
-  tell(table.dataset.sent);
-});
 
 showTimes(document);
 loadParts();

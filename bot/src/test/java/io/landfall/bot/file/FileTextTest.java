@@ -89,7 +89,7 @@ class FileTextTest {
     @CsvSource({
         "0, 0, 0, 'the file has no rows. If it should have some'",
         "12, 12, 0, 'every row breaks a rule. Correct the file'",
-        "12, 0, 12, 'the contract leaves out every row. Check'",
+        "12, 0, 12, 'every row is dropped, or left out by the contract. Check'",
         "12, 5, 7, 'every row breaks a rule or is left out by the contract. Correct'"
     })
     void warnsOfAFileWithoutAStoredRowAndSaysWhatToDo(long read, long rejected, long skipped, String why) {

@@ -18,6 +18,7 @@ import java.util.function.Function;
 public record Argument<T>(String key, Message meaning, String form, Function<String, T> parser) {
     private static final String ANY = ".+";
     private static final String ID = "[0-9a-f]{16}";
+    private static final String VERBATIM = ".{0,200}";
     private static final String SWITCH = "true|false";
 
     public static final Argument<String> DATASET = text("dataset", Message.of("argument.dataset"), ANY);
@@ -52,6 +53,18 @@ public record Argument<T>(String key, Message meaning, String form, Function<Str
     public static final Argument<Boolean> WITH_FAILED = flag("withFailed");
     public static final Argument<String> LIST = text("list", Message.of("argument.list"), ID);
     public static final Argument<String> REASON = text("reason", Message.of("argument.reason"), ANY);
+    public static final Argument<Long> GENERATION = count("generation", Message.of("argument.generation"));
+    public static final Argument<String> COLUMN = text("column", Message.of("argument.column"), VERBATIM);
+    public static final Argument<String> RULE = text("rule", Message.of("argument.rule"), VERBATIM);
+    public static final Argument<String> VALUE = text("value", Message.of("argument.value"), VERBATIM);
+    public static final Argument<Boolean> PART = flag("part");
+    public static final Argument<String> BY = text("by", Message.of("argument.by"), VERBATIM);
+    public static final Argument<String> CELLS = text("cells", Message.of("argument.cells"), ANY);
+    public static final Argument<String> LINES =
+            text("lines", Message.of("argument.lines"), "[0-9]{1,18}(,[0-9]{1,18}){0,99}");
+    public static final Argument<String> SHEET = text("sheet", Message.of("argument.sheet"), VERBATIM);
+    public static final Argument<Long> ROW = count("row", Message.of("argument.row"));
+    public static final Argument<Long> SKIP = count("skip", Message.of("argument.skip"));
     public static final Argument<Boolean> DRY_RUN = flag("dryRun");
     public static final Argument<Duration> OLDER = new Argument<>(
             "older",
@@ -67,6 +80,10 @@ public record Argument<T>(String key, Message meaning, String form, Function<Str
         return new Argument<>(key, meaning, form, text -> text);
     }
 
+    private static Argument<Long> count(String key, Message meaning) {
+        return new Argument<>(key, meaning, "[0-9]{1,9}", Long::valueOf);
+    }
+
     private static Argument<Boolean> flag(String key) {
         return new Argument<>(key, Message.of("argument.boolean"), SWITCH, Boolean::valueOf);
     }
@@ -78,6 +95,11 @@ public record Argument<T>(String key, Message meaning, String form, Function<Str
     /** Whether it is either on or off. */
     public boolean isSwitch() {
         return form.equals(SWITCH);
+    }
+
+    /** Whether its value may be empty, and spaces around it count. */
+    public boolean isVerbatim() {
+        return form.equals(VERBATIM);
     }
 
     /** Whether a value is permitted. */

@@ -3,23 +3,29 @@ package io.landfall.contract.command;
 import static io.landfall.contract.command.Argument.ALL_FILES;
 import static io.landfall.contract.command.Argument.ANSWERS;
 import static io.landfall.contract.command.Argument.ASK;
+import static io.landfall.contract.command.Argument.BY;
+import static io.landfall.contract.command.Argument.CELLS;
 import static io.landfall.contract.command.Argument.CHANGES;
 import static io.landfall.contract.command.Argument.CHOICE;
+import static io.landfall.contract.command.Argument.COLUMN;
 import static io.landfall.contract.command.Argument.CONTRACT;
 import static io.landfall.contract.command.Argument.DATASET;
 import static io.landfall.contract.command.Argument.DRY_RUN;
 import static io.landfall.contract.command.Argument.FILES;
 import static io.landfall.contract.command.Argument.FILE_ID;
 import static io.landfall.contract.command.Argument.FROM;
+import static io.landfall.contract.command.Argument.GENERATION;
 import static io.landfall.contract.command.Argument.LANGUAGE;
 import static io.landfall.contract.command.Argument.LASTING;
 import static io.landfall.contract.command.Argument.LEAVE_OUT;
+import static io.landfall.contract.command.Argument.LINES;
 import static io.landfall.contract.command.Argument.LIST;
 import static io.landfall.contract.command.Argument.NAME;
 import static io.landfall.contract.command.Argument.OLDER;
 import static io.landfall.contract.command.Argument.OLDER_CONTRACTS;
 import static io.landfall.contract.command.Argument.OTHER;
 import static io.landfall.contract.command.Argument.PARALLELISM;
+import static io.landfall.contract.command.Argument.PART;
 import static io.landfall.contract.command.Argument.PROPOSAL;
 import static io.landfall.contract.command.Argument.QUESTION;
 import static io.landfall.contract.command.Argument.REASON;
@@ -27,9 +33,14 @@ import static io.landfall.contract.command.Argument.RELEASE;
 import static io.landfall.contract.command.Argument.RENAME;
 import static io.landfall.contract.command.Argument.REVISED;
 import static io.landfall.contract.command.Argument.REVISION;
+import static io.landfall.contract.command.Argument.ROW;
+import static io.landfall.contract.command.Argument.RULE;
 import static io.landfall.contract.command.Argument.SAVEPOINT_PATH;
+import static io.landfall.contract.command.Argument.SHEET;
+import static io.landfall.contract.command.Argument.SKIP;
 import static io.landfall.contract.command.Argument.TITLE;
 import static io.landfall.contract.command.Argument.TO;
+import static io.landfall.contract.command.Argument.VALUE;
 import static io.landfall.contract.command.Argument.WITHOUT_CORRECTIONS;
 import static io.landfall.contract.command.Argument.WITH_FAILED;
 import static io.landfall.contract.command.Argument.WORKBOOK;
@@ -118,8 +129,24 @@ public enum Verb {
             VIEWER,
             Message.of("verb.rejects"),
             List.of(DATASET, FILE_ID),
-            List.of(WORKBOOK, LANGUAGE),
+            List.of(WORKBOOK, LANGUAGE, COLUMN, RULE, VALUE, SKIP),
             UNRECORDED),
+    SUBSTITUTE(
+            JOB,
+            SENDER,
+            Message.of("verb.substitute"),
+            List.of(DATASET, FILE_ID, COLUMN, VALUE),
+            List.of(BY, PART, LASTING, GENERATION),
+            TERMINAL),
+    UNSUBSTITUTE(JOB, SENDER, Message.of("verb.unsubstitute"), List.of(DATASET, COLUMN, VALUE), List.of(), TERMINAL),
+    CORRECT(JOB, SENDER, Message.of("verb.correct"), List.of(DATASET, FILE_ID, CELLS), List.of(GENERATION)),
+    DROP(
+            JOB,
+            SENDER,
+            Message.of("verb.drop"),
+            List.of(DATASET, FILE_ID, REASON),
+            List.of(LINES, SHEET, ROW, COLUMN, RULE, VALUE, GENERATION),
+            TERMINAL),
     SAMPLE(JOB, VIEWER, Message.of("verb.sample"), List.of(DATASET, FILE_ID), List.of(), UNRECORDED),
     LAND(JOB, ADMIN, Message.of("verb.land"), List.of(DATASET, LIST), List.of(), UNRECORDED),
     JANITOR(JOB, ADMIN, Message.of("verb.janitor"), List.of(), List.of(DRY_RUN, OLDER), TERMINAL),

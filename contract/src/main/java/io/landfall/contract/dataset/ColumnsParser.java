@@ -20,6 +20,7 @@ final class ColumnsParser {
             PRESENCE,
             ReadingRulesParser.ALIASES,
             ReadingRulesParser.NULL_WORDS,
+            ReadingRulesParser.REPLACE,
             ReadingRulesParser.PERCENT,
             FROM_NAME,
             ReadingRulesParser.FROM_SHEET,

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param unpivot how a cross table becomes rows ({@code landfall.unpivot})
  * @param ignoredColumns headers that are left out without a remark ({@code landfall.ignoredColumns})
  * @param inboxNames names by which files outside of all datasets come here ({@code landfall.inboxNames})
+ * @param replacements other texts for cells, of which the first that fits is used ({@code landfall.replace})
  */
 public record ReadingRules(
         Mode mode,
@@ -25,10 +26,20 @@ public record ReadingRules(
         List<String> fromSheet,
         Optional<Unpivot> unpivot,
         List<String> ignoredColumns,
-        List<String> inboxNames) {
+        List<String> inboxNames,
+        List<Replacement> replacements) {
     /** Only what is declared. */
     public static final ReadingRules STRICT = new ReadingRules(
-            Mode.STRICT, List.of(), Map.of(), Map.of(), Map.of(), List.of(), Optional.empty(), List.of(), List.of());
+            Mode.STRICT,
+            List.of(),
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            List.of(),
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            List.of());
 
     /** Copies the collections. */
     public ReadingRules {
@@ -39,6 +50,7 @@ public record ReadingRules(
         nullWords = Map.copyOf(nullWords);
         percents = Map.copyOf(percents);
         fromSheet = List.copyOf(fromSheet);
+        replacements = List.copyOf(replacements);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.dataset.ReadingRules.Percent;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ final class ReadingRulesParser {
     static final String OPEN = "landfall.open";
     static final String ALIASES = "landfall.aliases";
     static final String NULL_WORDS = "landfall.nullWords";
+    static final String REPLACE = "landfall.replace";
     static final String PERCENT = "landfall.percent";
     static final String FROM_SHEET = "landfall.fromSheet";
     static final String UNPIVOT = "landfall.unpivot";
@@ -30,6 +32,7 @@ final class ReadingRulesParser {
     private final Map<String, List<String>> aliases = new HashMap<>();
     private final Map<String, List<String>> nullWords = new HashMap<>();
     private final Map<String, Percent> percents = new HashMap<>();
+    private final List<Replacement> replacements = new ArrayList<>();
     private final Map<String, String> owners = new HashMap<>();
     private final List<String> fromSheet = new ArrayList<>();
     private final Map<String, JsonPointer> fromSender = new HashMap<>();
@@ -76,8 +79,24 @@ final class ReadingRulesParser {
         if (!words.isEmpty()) {
             nullWords.put(column.name(), words);
         }
+        addReplacements(column, properties.value(REPLACE));
         if (document.text(properties.value(PERCENT)).isPresent()) {
             percents.put(column.name(), document.choice(properties.value(PERCENT), Percent.POINTS));
+        }
+    }
+
+    private void addReplacements(Column column, JsonPointer place) {
+        for (int i = 0; i < document.at(place).size(); i++) {
+            JsonNode item = document.at(place).path(i);
+            boolean isPart = item.has("part");
+            if (isPart == item.has("value")) {
+                problems.value(place.appendIndex(i), "needs either value or part");
+            }
+            replacements.add(new Replacement(
+                    column.name(),
+                    item.path(isPart ? "part" : "value").asText(),
+                    isPart,
+                    item.path("by").asText()));
         }
     }
 
@@ -108,7 +127,8 @@ final class ReadingRulesParser {
     }
 
     ReadingRules rules() {
-        return new ReadingRules(mode, open, aliases, nullWords, percents, fromSheet, unpivot, ignored, inboxNames);
+        return new ReadingRules(
+                mode, open, aliases, nullWords, percents, fromSheet, unpivot, ignored, inboxNames, replacements);
     }
 
     private List<String> texts(JsonPointer place) {

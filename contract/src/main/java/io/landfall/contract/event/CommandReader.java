@@ -14,6 +14,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 public final class CommandReader {
     private static final int LONGEST_ID = 200;
     private static final int LONGEST_VALUE = 1_000;
-    private static final int MAX_CHANGES_LENGTH = 100_000;
+    private static final int MAX_JSON_LENGTH = 100_000;
     private static final int LONGEST_SHOWN = 100;
 
     /** The part that replies to commands with an unknown verb. */
@@ -65,7 +66,7 @@ public final class CommandReader {
             return Optional.empty();
         }
         Map<String, String> arguments = new TreeMap<>();
-        Optional<Message> problem = readArguments(data.path("arguments"), arguments)
+        Optional<Message> problem = readArguments(data.path("arguments"), schema, arguments)
                 .or(() -> schema.map(known -> new Request(known, arguments).problem())
                         .orElseGet(() -> Optional.of(unknown(data.path("verb")))));
         String requestedBy = data.path("requestedBy").asText().strip();
@@ -103,20 +104,28 @@ public final class CommandReader {
         }
     }
 
-    private static Optional<Message> readArguments(JsonNode written, Map<String, String> arguments) {
+    private static Optional<Message> readArguments(
+            JsonNode written, Optional<Verb> verb, Map<String, String> arguments) {
         if (!written.isObject()) {
             return Optional.of(Message.of("argument.no-object"));
         }
         for (Map.Entry<String, JsonNode> each : written.properties()) {
-            String value = each.getValue().asText().strip();
-            int max = each.getKey().equals(Argument.CHANGES.key()) ? MAX_CHANGES_LENGTH : LONGEST_VALUE;
+            boolean isVerbatim = verb.stream()
+                    .flatMap(known -> known.arguments().stream())
+                    .anyMatch(argument -> argument.key().equals(each.getKey()) && argument.isVerbatim());
+            String value = isVerbatim
+                    ? each.getValue().asText()
+                    : each.getValue().asText().strip();
+            int max = List.of(Argument.CHANGES.key(), Argument.CELLS.key()).contains(each.getKey())
+                    ? MAX_JSON_LENGTH
+                    : LONGEST_VALUE;
             if (!each.getValue().isTextual() || value.length() > max) {
                 return Optional.of(Message.of("argument.no-text")
                         .with("name", shown(each.getKey()))
                         .with("max", max)
                         .with("value", shown(each.getValue().toString())));
             }
-            if (!value.isEmpty()) {
+            if (isVerbatim || !value.isEmpty()) {
                 arguments.put(each.getKey(), value);
             }
         }

@@ -12,12 +12,19 @@ import java.util.Optional;
  * @param columns names of its columns
  * @param rows the first rejected rows
  * @param all how many there are
+ * @param overview empty from the job of an older release
  */
-public record RejectedRows(FileRef file, List<String> columns, List<Row> rows, long all) {
+public record RejectedRows(
+        FileRef file, List<String> columns, List<Row> rows, long all, Optional<RejectOverview> overview) {
     /** Copies the lists. */
     public RejectedRows {
         columns = List.copyOf(columns);
         rows = List.copyOf(rows);
+    }
+
+    /** Without an overview. */
+    public RejectedRows(FileRef file, List<String> columns, List<Row> rows, long all) {
+        this(file, columns, rows, all, Optional.empty());
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.landfall.engine.layout;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.message.Message;
@@ -22,12 +24,16 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * What processing saw in a file of which the finder had only head and tail.
+ * What processing saw in a file. Sums and doubts are only taken if the finder had just its head and tail.
  *
  * @param sums of the fields that the file's total has, by their numbers from 0
  * @param doubt the first line that contradicts the layout
+ * @param replaced how many cells each replacement changed, by its index
  */
-public record Findings(Map<Integer, ColumnSum> sums, Optional<Doubt> doubt) {
+public record Findings(
+        Map<Integer, ColumnSum> sums,
+        Optional<Doubt> doubt,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<Integer, Long> replaced) {
     /** Nothing. */
     public static final Findings NONE = new Findings(Map.of(), Optional.empty());
 
@@ -36,9 +42,15 @@ public record Findings(Map<Integer, ColumnSum> sums, Optional<Doubt> doubt) {
     /** A line that may be no row, or is written in another way. */
     public record Doubt(long line, String text) {}
 
-    /** Copies the map. */
+    /** Copies the maps. */
     public Findings {
         sums = Map.copyOf(sums);
+        replaced = Map.copyOf(replaced);
+    }
+
+    /** Without replaced cells. */
+    public Findings(Map<Integer, ColumnSum> sums, Optional<Doubt> doubt) {
+        this(sums, doubt, Map.of());
     }
 
     /** Whether answers call for a look at every row of a large file. */
@@ -51,7 +63,9 @@ public record Findings(Map<Integer, ColumnSum> sums, Optional<Doubt> doubt) {
     public Findings plus(Findings later) {
         Map<Integer, ColumnSum> both = new HashMap<>(sums);
         later.sums.forEach((field, sum) -> both.merge(field, sum, ColumnSum::plus));
-        return new Findings(both, doubt.or(later::doubt));
+        Map<Integer, Long> cells = new HashMap<>(replaced);
+        later.replaced.forEach((index, count) -> cells.merge(index, count, Long::sum));
+        return new Findings(both, doubt.or(later::doubt), cells);
     }
 
     /**

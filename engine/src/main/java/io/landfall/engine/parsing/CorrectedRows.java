@@ -24,7 +24,7 @@ final class CorrectedRows implements BatchReader {
 
     /** The reader itself if there are no corrections. */
     static BatchReader of(BatchReader reader, RangeContext context, Corrections corrections) {
-        return corrections.rows().isEmpty() ? reader : new CorrectedRows(reader, context, corrections);
+        return corrections.equals(Corrections.NONE) ? reader : new CorrectedRows(reader, context, corrections);
     }
 
     @Override
@@ -43,6 +43,7 @@ final class CorrectedRows implements BatchReader {
         if (!texts.isEmpty()) {
             batch.replace(texts);
         }
+        batch.correctedBy(corrections);
         return batch;
     }
 

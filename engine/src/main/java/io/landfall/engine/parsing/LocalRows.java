@@ -2,6 +2,7 @@ package io.landfall.engine.parsing;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.RowPlace;
 import io.landfall.engine.manifest.Corrections;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.format.container.Container;
@@ -10,6 +11,9 @@ import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.Original;
 import java.io.IOException;
 import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -94,5 +98,30 @@ public final class LocalRows {
                 }
             }
         }
+    }
+
+    /** Where people see some rows of a file, by their numbers. */
+    public static Map<Long, RowPlace> places(
+            LandedFile file, DatasetContract contract, Original original, NavigableSet<Long> rows) throws IOException {
+        Map<Long, RowPlace> places = new HashMap<>();
+        if (rows.isEmpty()) {
+            return places;
+        }
+        read(
+                file,
+                contract,
+                original,
+                Corrections.NONE,
+                range -> !rows.subSet(range.firstRow(), range.firstRow() + range.rows())
+                        .isEmpty(),
+                new BatchPool(),
+                batch -> {
+                    rows.subSet(batch.firstRow(), batch.firstRow() + batch.rows())
+                            .forEach(row ->
+                                    places.put(row, new RowPlace(batch.context().sheet(), batch.line((int)
+                                            (row - batch.firstRow())))));
+                    return places.size() < rows.size();
+                });
+        return places;
     }
 }

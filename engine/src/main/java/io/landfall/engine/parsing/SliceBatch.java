@@ -1,6 +1,7 @@
 package io.landfall.engine.parsing;
 
 import io.landfall.contract.message.Message;
+import io.landfall.engine.manifest.Corrections;
 import io.landfall.format.csv.FieldSink;
 import io.landfall.format.text.EightBytes;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ public final class SliceBatch implements FieldSink {
     /** The raw texts of the rows of a sheet, which are made on demand. */
     private final List<@Nullable Supplier<String>> raws = new ArrayList<>();
 
+    private Corrections corrections = Corrections.NONE;
     private long firstRow;
     private int capacity;
     private int rows;
@@ -82,6 +84,7 @@ public final class SliceBatch implements FieldSink {
         last = false;
         ascii = false;
         malformed.clear();
+        corrections = Corrections.NONE;
     }
 
     /** The block that the rows lie in, if it is one that is used again. */
@@ -198,6 +201,31 @@ public final class SliceBatch implements FieldSink {
         }
         ascii = ascii && EightBytes.areAscii(all, data.length, all.length);
         data = all;
+    }
+
+    /** Puts other texts in place of some fields of a column, by row. */
+    public void replace(int column, Map<Integer, byte[]> texts) {
+        int before = data.length;
+        int end = before;
+        data = Arrays.copyOf(
+                data, texts.values().stream().mapToInt(text -> text.length).reduce(before, Math::addExact));
+        for (Map.Entry<Integer, byte[]> row : texts.entrySet()) {
+            byte[] text = row.getValue();
+            System.arraycopy(text, 0, data, end, text.length);
+            slices[column][row.getKey()] = ((long) end << Integer.SIZE) | text.length;
+            end += text.length;
+            Optional.ofNullable(faults.get(row.getKey())).ifPresent(ofRow -> ofRow.remove(column));
+        }
+        ascii = ascii && EightBytes.areAscii(data, before, end);
+    }
+
+    void correctedBy(Corrections made) {
+        corrections = made;
+    }
+
+    /** The corrections of the file. Validation makes their replacements and leaves out their dropped rows. */
+    public Corrections corrections() {
+        return corrections;
     }
 
     /** Gives all rows the same text in some columns. */

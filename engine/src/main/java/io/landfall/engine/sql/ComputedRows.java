@@ -4,6 +4,8 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RejectedLine;
+import io.landfall.contract.ledger.RowPlace;
+import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.manifest.Corrections;
 import io.landfall.engine.manifest.Manifest;
@@ -26,8 +28,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -97,7 +102,24 @@ final class ComputedRows {
                 results(made, tables),
                 first.subList(0, Math.min(FIRST, first.size())),
                 file.result().failure(),
-                answer.warnings());
+                withLines(answer.warnings()));
+    }
+
+    /** SQL names a row by {@code _row}; people get the number that they see in the file. */
+    private List<Message> withLines(List<Message> warnings) throws IOException {
+        NavigableSet<Long> rows = new TreeSet<>();
+        warnings.forEach(warning -> row(warning).ifPresent(rows::add));
+        Map<Long, RowPlace> places = LocalRows.places(file.landed(), file.contract(), file.original(), rows);
+        return warnings.stream()
+                .map(warning -> row(warning)
+                        .map(places::get)
+                        .map(place -> warning.with("row", place.inWords()))
+                        .orElse(warning))
+                .toList();
+    }
+
+    private static Optional<Long> row(Message warning) {
+        return warning.values().get("row") instanceof Long row ? Optional.of(row) : Optional.empty();
     }
 
     private Part copy(ComputedParts written, Path folder, Stored stored, int number) {

@@ -112,6 +112,7 @@ public record ContractTrial(
                 .sorted(Comparator.comparingLong(Violation::rows).reversed())
                 .toList();
         List<Message> notes = new ArrayList<>(landed.codedNotes());
+        notes.addAll(Corrections.NONE.notes(contract, findings[0].replaced()));
         Optional<TableLayout> layout = landed.layout();
         if (layout.isPresent()) {
             layout = Optional.of(findings[0].judge(layout.get(), landed.header(), contract, notes::add));

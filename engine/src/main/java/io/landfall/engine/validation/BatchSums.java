@@ -11,10 +11,11 @@ import io.landfall.format.record.Row;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.charset.Charset;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Adds up the columns for which a large file has a total. The numbers of rejected rows count too. */
+/** Adds up the columns for which a large file has a total. The numbers of rejected and dropped rows count too. */
 final class BatchSums {
     private BatchSums() {}
 
@@ -72,9 +73,11 @@ final class BatchSums {
     private static ColumnSum rejected(SliceBatch batch, TypedBatch typed, int column) {
         Charset charset = Charset.forName(batch.context().dialect().charset());
         ColumnSum sum = ColumnSum.NONE;
-        for (RejectedRow rejected : typed.rejected()) {
-            int row = (int) (rejected.row() - batch.firstRow());
-            sum = rejected.column().isEmpty()
+        BitSet rows = batch.corrections().dropped(batch.firstRow(), batch.rows());
+        typed.rejected().forEach(rejected -> rows.set((int) (rejected.row() - batch.firstRow())));
+        for (int row = rows.nextSetBit(0); row >= 0; row = rows.nextSetBit(row + 1)) {
+            sum = batch.isMalformed(row)
+                            || batch.fieldCount(row) != batch.context().fields()
                     ? sum.plus(ColumnSum.UNREADABLE)
                     : sum.plus(Row.trimmed(
                             new String(batch.data(), batch.start(column, row), batch.length(column, row), charset)));

@@ -94,8 +94,12 @@ abstract sealed class ColumnValidator {
 
     /** The rule that a row breaks, or {@link ColumnRules#HOLDS}; keeps no value. */
     final String brokenRule(SliceBatch batch, int column, int row) {
+        return brokenRule(fields.of(batch, column, row));
+    }
+
+    /** The same for a text in the file's charset. */
+    final String brokenRule(byte[] text) {
         ColumnVector nowhere = vector();
-        byte[] text = fields.of(batch, column, row);
         nowhere.begin(1, text);
         return rules.take(text, 0, text.length, nowhere, 0);
     }

@@ -20,6 +20,9 @@ public final class RowValidator {
     /** The rule for the number of fields in a row. */
     private static final String COLUMNS = "columns";
 
+    /** Keeps dropped rows from all checks, so that they take no key. */
+    private static final String DROPPED = "dropped";
+
     /** Initial capacity in rows, to avoid resizing. */
     private static final int LEAST_ROWS = 256;
 
@@ -30,6 +33,7 @@ public final class RowValidator {
     private final List<WrittenColumn> columns;
     private final List<ColumnValidator> checks;
     private final RejectionMessages reasons;
+    private final CellCheck cells;
     private final TextDecoder texts;
     private final FieldUnquoter fields;
     private final UniqueKeys keys;
@@ -92,7 +96,9 @@ public final class RowValidator {
                 .map(column -> fast ? ColumnValidator.of(column, fields) : ColumnValidator.slow(column, fields))
                 .toList();
         this.reasons = new RejectionMessages(dialect);
-        this.texts = new TextDecoder(Charset.forName(dialect.charset()));
+        Charset charset = Charset.forName(dialect.charset());
+        this.texts = new TextDecoder(charset);
+        this.cells = new CellCheck(columns, checks, charset);
         this.keys = keys;
         this.scratch = new Scratch(checks);
     }
@@ -107,6 +113,10 @@ public final class RowValidator {
         }
         broken.begin(batch.rows());
         checkShape(batch, batch.context().fields(), broken);
+        if (!batch.corrections().drops().isEmpty()) {
+            batch.corrections().dropped(batch.firstRow(), batch.rows()).stream()
+                    .forEach(row -> broken.addWhole(row, DROPPED));
+        }
         boolean[] present = batch.context().present();
         for (int c = 0; c < checks.size(); c++) {
             ColumnVector vector = scratch.columns.get(c);
@@ -120,6 +130,11 @@ public final class RowValidator {
         }
         keys.check(batch, scratch.columns, broken);
         return typed(batch);
+    }
+
+    /** The same rules for single cells. */
+    CellCheck cells() {
+        return cells;
     }
 
     private void checkFaults(SliceBatch batch, int column) {
@@ -150,7 +165,7 @@ public final class RowValidator {
             Violation rule = broken.of(row);
             if (rule == null) {
                 selection[good++] = row;
-            } else {
+            } else if (!rule.rule().equals(DROPPED)) {
                 rejected.add(rejected(batch, row, rule));
             }
         }

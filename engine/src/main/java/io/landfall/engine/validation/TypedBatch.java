@@ -39,6 +39,7 @@ public final class TypedBatch {
         this.columns = columns;
         this.selection = selection;
         this.selected = selected;
+        this.skipped = rowsRead - selected - rejected.size();
         this.rejected = List.copyOf(rejected);
         this.keep = keep;
     }
@@ -48,13 +49,13 @@ public final class TypedBatch {
         keep.run();
     }
 
-    /** What these rows show of a file whose layout comes from head and tail. */
+    /** What these rows show of their file. */
     public Findings findings() {
         return findings;
     }
 
     void found(Findings seen) {
-        findings = seen;
+        findings = findings.plus(seen);
     }
 
     /** The range that the rows come from. */
@@ -72,7 +73,7 @@ public final class TypedBatch {
         return rowsRead;
     }
 
-    /** Number of rows that preprocessing steps removed. */
+    /** Number of rows that people dropped or preprocessing steps removed. */
     public int rowsSkipped() {
         return skipped;
     }

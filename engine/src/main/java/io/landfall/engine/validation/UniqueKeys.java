@@ -1,6 +1,7 @@
 package io.landfall.engine.validation;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.ledger.RowPlace;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.format.text.EightBytes;
@@ -8,6 +9,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -24,8 +28,15 @@ final class UniqueKeys {
     /** For rows of the batch that repeat a key what is wrong with them. */
     private final Map<Integer, Message> reasons = new HashMap<>();
 
-    /** Lines are kept relative to it: those of a topic are offsets, which need more than 32 bits. */
+    /**
+     * Lines are kept as positions that go on from table to table; those of a topic are offsets, which need more than 32
+     * bits. This has the first row of each table by its position.
+     */
+    private final NavigableMap<Long, RowPlace> tables = new TreeMap<>();
+
+    private int table = -1;
     private long lineBefore;
+    private long lastPosition;
 
     /** Columns that form a key, by their places, and the keys of the file so far. */
     private record Key(List<Integer> columns, String names, HashTable seen) {}
@@ -48,8 +59,15 @@ final class UniqueKeys {
         reasons.clear();
         if (batch.firstRow() == 1) {
             keys.forEach(key -> key.seen().clear());
-            lineBefore = batch.line(0) - 1;
+            tables.clear();
+            lastPosition = 0;
         }
+        if (tables.isEmpty() || batch.context().range().entry() != table) {
+            table = batch.context().range().entry();
+            tables.put(lastPosition + 1, new RowPlace(batch.context().sheet(), batch.line(0)));
+            lineBefore = batch.line(0) - 1 - lastPosition;
+        }
+        lastPosition = batch.line(batch.rows() - 1) - lineBefore;
         for (Key key : keys) {
             for (int row = 0; row < batch.rows(); row++) {
                 if (!broken.contains(row) && isWhole(key, vectors, row)) {
@@ -63,12 +81,21 @@ final class UniqueKeys {
                                 row,
                                 Message.of("row.unique")
                                         .with("columns", key.names())
-                                        .with("line", lineBefore + earlier));
+                                        .with(
+                                                "line",
+                                                line(earlier, batch.context().sheet())));
                         broken.add(row, key.columns().get(0), RULE);
                     }
                 }
             }
         }
+    }
+
+    /** The line at a position: a number, or a message if it is on another sheet. */
+    private Object line(long position, String sheet) {
+        Map.Entry<Long, RowPlace> first = Objects.requireNonNull(tables.floorEntry(position));
+        RowPlace place = new RowPlace(first.getValue().sheet(), first.getValue().line() + position - first.getKey());
+        return place.sheet().equals(sheet) ? place.line() : place.inWords();
     }
 
     /** What is wrong with a row that repeats a key. */

@@ -11,6 +11,7 @@ import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.parsing.SliceBatch;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -42,11 +43,23 @@ public final class Validation {
                 table.filter(Table::sampled).isPresent());
         Compiled current = compiled != null && compiled.key().equals(key) ? compiled : compile(key, context);
         compiled = current;
+        Map<Integer, Long> replaced =
+                ReplaceCells.in(batch, key.dialect(), current.validator().cells());
         TypedBatch typed = current.validator().validate(batch);
+        if (!replaced.isEmpty()) {
+            typed.found(new Findings(Map.of(), Optional.empty(), replaced));
+        }
         current.screen()
                 .ifPresent(screen ->
                         typed.found(new Findings(BatchSums.of(batch, typed), screen.contradiction(batch, typed))));
         return typed;
+    }
+
+    /** The rules that the last batch was validated by. */
+    public CellCheck cells() {
+        return Objects.requireNonNull(compiled, "no batch was validated")
+                .validator()
+                .cells();
     }
 
     /** The tables of a zip may differ in spelling, and still share their keys. */

@@ -20,7 +20,7 @@ import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.ss.util.CellUtil;
 
 /** A workbook for tests, written by POI's object model or by SODS. An empty text is no cell. */
-final class WrittenBook {
+public final class WrittenBook {
 
     private final List<Page> pages = new ArrayList<>();
     private final List<Consumer<Workbook>> changes = new ArrayList<>();
@@ -33,12 +33,12 @@ final class WrittenBook {
     /** A formula, with its stored value unless that is NaN. */
     record Formula(String text, double value) {}
 
-    WrittenBook sheet(String name) {
+    public WrittenBook sheet(String name) {
         pages.add(new Page(name, new ArrayList<>(), new ArrayList<>()));
         return this;
     }
 
-    WrittenBook row(Object... cells) {
+    public WrittenBook row(Object... cells) {
         pages.get(pages.size() - 1).rows().add(List.of(cells));
         return this;
     }
@@ -63,7 +63,7 @@ final class WrittenBook {
         return as(FileFormat.XLSX);
     }
 
-    byte[] as(FileFormat format) throws IOException {
+    public byte[] as(FileFormat format) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         if (format == FileFormat.ODS) {
             ods().save(out);

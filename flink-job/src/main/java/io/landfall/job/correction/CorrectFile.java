@@ -4,18 +4,17 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.hdfs.Hashes;
+import io.landfall.engine.correction.Reject;
+import io.landfall.engine.correction.RejectedRecords;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.manifest.Corrections;
 import io.landfall.job.correction.CorrectedTable.Row;
-import io.landfall.job.correction.RejectedRecords.Reject;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.ClaimedFile;
 import io.landfall.job.landing.CommandLog;
@@ -81,7 +80,10 @@ final class CorrectFile {
         if (before.isPresent()) {
             return before.get();
         }
-        Optional<LedgerEntry> counting = history.of(dataset, fileId).newestSealed();
+        FileHistory.OfFile known = history.of(dataset, fileId);
+        Optional<LedgerEntry> counting = known.correctable()
+                .filter(entry -> known.hasSameRecords(rows.get(0).generation(), entry))
+                .or(known::newestSealed);
         Result result = counting.isEmpty()
                 ? new Result(
                         name,
@@ -100,13 +102,12 @@ final class CorrectFile {
             return new Result(name, Optional.empty(), 0, notes);
         }
         Corrections all = Corrections.read(hdfs, entry.corrections()).with(changed);
-        byte[] json = Json.bytes(all);
+
         String path = Layout.raw(correction.unit(), correction.date()) + "/corrections-"
                 + entry.file().fileId() + ".json";
-        hdfs.write(path, json);
+
         ClaimedFile from = correction.files().get(0);
-        KeptCompanion kept = new KeptCompanion(
-                KeptCompanion.CORRECTIONS, from.file().name(), path, json.length, from.modified(), Hashes.sha256(json));
+        KeptCompanion kept = all.write(hdfs, path, from.file().name(), from.modified());
         try {
             Claim claim = reprocess.claimCorrected(entry.file(), id, kept);
             return new Result(name, Optional.of(claim), changed.size(), notes);
@@ -122,13 +123,10 @@ final class CorrectFile {
         Map<Long, Row> wanted = new TreeMap<>();
         int ofOtherContent = 0;
         Map<Integer, Boolean> sameContent = new HashMap<>();
+        FileHistory.OfFile known =
+                history.of(entry.file().dataset(), entry.file().fileId());
         for (Row row : rows) {
-            Boolean same = sameContent.get(row.generation());
-            if (same == null) {
-                same = hasContent(entry, row.generation());
-                sameContent.put(row.generation(), same);
-            }
-            if (same) {
+            if (sameContent.computeIfAbsent(row.generation(), generation -> known.hasSameRecords(generation, entry))) {
                 wanted.put(row.row(), row);
             } else {
                 ofOtherContent++;
@@ -145,9 +143,11 @@ final class CorrectFile {
             Map<String, String> texts = texts(rejects.contract(), reject, row);
             if (texts.isEmpty()) {
                 others[0]++;
-            } else if (!Charset.forName(reject.charset()).newEncoder().canEncode(String.join("", texts.values()))) {
+            } else if (!Charset.forName(reject.context().dialect().charset())
+                    .newEncoder()
+                    .canEncode(String.join("", texts.values()))) {
                 others[1]++;
-                charsets.add(reject.charset());
+                charsets.add(reject.context().dialect().charset());
             } else {
                 changed.put(row.row(), texts);
             }
@@ -167,16 +167,6 @@ final class CorrectFile {
                     .with("rows", rows)
                     .with("why", what));
         }
-    }
-
-    /** Whether a generation has the same records under the same numbers. */
-    private boolean hasContent(LedgerEntry entry, int generation) throws IOException {
-        FileRef file = new FileRef(entry.file().dataset(), entry.file().fileId(), generation, "");
-        return history.entry(file)
-                .filter(of -> of.sha256().equals(entry.sha256()))
-                .filter(of -> of.layout().equals(entry.layout())
-                        && of.rows().read() == entry.rows().read())
-                .isPresent();
     }
 
     /** The row's texts by column; none if they are all as before. */

@@ -17,7 +17,11 @@ import io.landfall.engine.parsing.LocalRows;
 import io.landfall.engine.validation.ColumnVector;
 import io.landfall.engine.validation.TypedBatch;
 import io.landfall.engine.validation.Validation;
+import io.landfall.format.Formats;
+import io.landfall.format.container.Container;
+import io.landfall.format.record.RecordReader;
 import io.landfall.format.source.BytesOriginal;
+import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.arrival.CorrectionName;
 import java.io.IOException;
@@ -69,6 +73,7 @@ final class CorrectedTable {
         DatasetContract table = contract(name, content);
         BytesOriginal original = new BytesOriginal(content);
         LandedFile file = LocalInspection.inspect(table, name, original, arrivedAt, Map.of());
+        List<String> missing = missingInWorkbook(table, file, original);
         Validation validation = new Validation();
         Map<String, List<Row>> rows = new LinkedHashMap<>();
         List<Message> problems = new ArrayList<>();
@@ -87,8 +92,9 @@ final class CorrectedTable {
                 }
                 Map<String, String> texts = new HashMap<>();
                 for (int column = 3; column < table.columns().size(); column++) {
-                    if (present[column]) {
-                        texts.put(table.columns().get(column).name(), text(typed, column, row));
+                    if (present[column]
+                            && !missing.contains(table.columns().get(column).source())) {
+                        texts.put(table.columns().get(column).title(), text(typed, column, row));
                     }
                 }
                 rows.computeIfAbsent(RejectTable.unescapeFileName(text(typed, 0, row)), any -> new ArrayList<>())
@@ -111,6 +117,19 @@ final class CorrectedTable {
         return rows;
     }
 
+    /** A workbook is read as if it had all columns, but those that it lacks must not become empty. */
+    private static List<String> missingInWorkbook(DatasetContract table, LandedFile file, BytesOriginal original)
+            throws IOException {
+        if (table.format() == FileFormat.CSV) {
+            return List.of();
+        }
+        try (Container container = Container.open(original, ContentLimits.DEFAULT);
+                RecordReader sheet =
+                        Formats.open(table, container, file.entries().get(0).number())) {
+            return sheet.missing();
+        }
+    }
+
     private static String text(TypedBatch batch, int column, int row) {
         ColumnVector.Texts texts = (ColumnVector.Texts) batch.column(column);
         return texts.isMissing(row)
@@ -124,8 +143,11 @@ final class CorrectedTable {
         char sign = delimiter.find() ? delimiter.group(1).charAt(0) : ',';
         List<Column> columns = new ArrayList<>();
         List.of(RejectTable.FILE, RejectTable.GENERATION, RejectTable.ROW)
-                .forEach(each -> columns.add(column(each, true)));
-        dataset.columns().forEach(each -> columns.add(column(each.name(), false)));
+                .forEach(each -> columns.add(column(each, each, true)));
+        for (Column each : dataset.columns()) {
+            RejectTable.ownHeader(dataset, each).ifPresent(header -> columns.add(column(header, each.name(), false)));
+            columns.add(column(each.name(), each.name(), false));
+        }
         return new DatasetContract(
                 dataset.dataset(),
                 "",
@@ -141,7 +163,8 @@ final class CorrectedTable {
                 Optional.empty());
     }
 
-    private static Column column(String name, boolean required) {
+    /** A column with a header; its title is the name of the dataset's column that it stands for. */
+    private static Column column(String name, String title, boolean required) {
         return new Column(
                 name,
                 name,
@@ -152,6 +175,6 @@ final class CorrectedTable {
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),
-                name);
+                title);
     }
 }

@@ -1,12 +1,10 @@
 package io.landfall.job.correction;
 
-import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.contract.ledger.RejectedRows;
+import io.landfall.engine.correction.RejectedRecords;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
-import io.landfall.engine.validation.RejectedRow;
 import io.landfall.job.arrival.CorrectionName;
 import io.landfall.job.correction.RejectTable.Line;
 import java.io.IOException;
@@ -14,16 +12,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Writes the rejected rows of some files as CSV and as a workbook, for people who correct them. */
 public final class ExportRejects {
-    private static final int MOST_SHOWN = 200;
 
     private final Hdfs hdfs;
     private final PinnedContracts contracts;
@@ -41,32 +34,6 @@ public final class ExportRejects {
      * @param notInWorkbook rows that only the CSV has, since no cell of a workbook can hold one of their texts
      */
     public record Written(Path csv, Path workbook, long rows, long notInWorkbook) {}
-
-    /** The first rejected rows of a sealed file. */
-    public RejectedRows first(LedgerEntry entry) throws IOException {
-        RejectedRecords rejects = RejectedRecords.of(hdfs, contracts, entry);
-        List<String> columns =
-                rejects.contract().columns().stream().map(Column::name).toList();
-        List<RejectedRows.Row> rows = new ArrayList<>();
-        long[] all = new long[1];
-        rejects.each(reject -> {
-            if (all[0]++ < MOST_SHOWN) {
-                Set<String> faulty = reject.why().faults().stream()
-                        .map(RejectedRow.Fault::column)
-                        .collect(Collectors.toSet());
-                rows.add(new RejectedRows.Row(
-                        reject.why().row(),
-                        reject.why().line(),
-                        reject.why().coded(),
-                        IntStream.range(0, columns.size())
-                                .filter(column -> faulty.contains(columns.get(column)))
-                                .boxed()
-                                .toList(),
-                        reject.texts()));
-            }
-        });
-        return new RejectedRows(entry.file(), columns, rows, all[0]);
-    }
 
     /**
      * Writes both files; neither may exist.
@@ -96,12 +63,11 @@ public final class ExportRejects {
         DatasetContract columns = contracts.of(dataset, last.contractSha256());
         long[] rows = new long[1];
         try (CsvTable plain = new CsvTable(csv, RejectTable.header(columns));
-                WorkbookTable sheet = new WorkbookTable(workbook, dataset, RejectTable.header(columns))) {
+                WorkbookTable sheet = new WorkbookTable(workbook, dataset, RejectTable.workbookHeader(columns))) {
             for (LedgerEntry entry : sorted) {
                 RejectedRecords rejects = RejectedRecords.of(hdfs, contracts, entry);
                 rejects.each(reject -> {
-                    Line line = RejectTable.line(
-                            columns, entry.file(), reject.inColumnsOf(rejects.contract(), columns), language);
+                    Line line = RejectTable.line(columns, entry.file(), reject, language);
                     rows[0]++;
                     plain.write(line);
                     sheet.write(line);

@@ -4,11 +4,13 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.text.FormulaEscape;
+import io.landfall.engine.correction.Reject;
 import io.landfall.engine.validation.RejectedRow;
-import io.landfall.job.correction.RejectedRecords.Reject;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,6 +54,32 @@ final class RejectTable {
                 .toList();
     }
 
+    /** The same for a workbook, which has the headers of the files if the dataset publishes those. */
+    static List<String> workbookHeader(DatasetContract contract) {
+        return contract.arrival().publish().titles()
+                ? Stream.concat(
+                                ABOUT.stream(),
+                                contract.columns().stream()
+                                        .map(column ->
+                                                ownHeader(contract, column).orElse(column.name())))
+                        .toList()
+                : header(contract);
+    }
+
+    /** The header of a column in its files, if that can't be taken for another column of this table. */
+    static Optional<String> ownHeader(DatasetContract contract, Column column) {
+        return Optional.of(column.source().strip())
+                .filter(header -> !header.isEmpty()
+                        && !header.startsWith("_")
+                        && header.chars().noneMatch(Character::isISOControl)
+                        && contract.columns().stream()
+                                        .flatMap(each -> Stream.of(
+                                                each.name(), each.source().strip()))
+                                        .filter(header::equals)
+                                        .count()
+                                == 1);
+    }
+
     /** The line of a rejected row. */
     static Line line(DatasetContract contract, FileRef file, Reject reject, String language) {
         List<RejectedRow.Fault> faults = reject.why().faults();
@@ -62,7 +90,8 @@ final class RejectTable {
                 faults.stream().map(RejectedRow.Fault::column).collect(Collectors.joining(", ")),
                 faults.stream().map(RejectedRow.Fault::value).collect(Collectors.joining(" | ")),
                 reject.why().coded().in(language)));
-        cells.addAll(reject.texts());
+        Map<String, String> texts = reject.byName(); // its own contract may have other columns
+        contract.columns().forEach(column -> cells.add(texts.getOrDefault(column.name(), "")));
         Set<String> names = faults.stream().map(RejectedRow.Fault::column).collect(Collectors.toSet());
         Set<Integer> faulty = new HashSet<>();
         for (int column = 0; column < contract.columns().size(); column++) {

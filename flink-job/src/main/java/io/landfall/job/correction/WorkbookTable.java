@@ -39,6 +39,9 @@ final class WorkbookTable implements AutoCloseable {
         workbook = new Workbook(out, "Landfall", "1.0");
         sheet = workbook.newWorksheet(title.substring(0, Math.min(31, title.length())));
         sheet.freezePane(0, 1);
+        // People see one number of a row: its line.
+        sheet.hideColumn(header.indexOf(RejectTable.GENERATION));
+        sheet.hideColumn(header.indexOf(RejectTable.ROW));
         for (int column = 0; column < header.size(); column++) {
             sheet.width(
                     column,

@@ -10,6 +10,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.layout.Findings;
+import io.landfall.engine.manifest.Corrections;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.manifest.Manifest;
 import io.landfall.engine.storage.FileResult;
@@ -73,6 +74,10 @@ final class JudgeFiles {
         entry.ranges(result.ranges());
         List<Message> notes = new ArrayList<>(file.codedNotes());
         notes.addAll(result.warnings());
+        if (result.failure().isEmpty()) {
+            notes.addAll(Corrections.read(hdfs, file.corrections())
+                    .notes(contract, result.findings().orElse(Findings.NONE).replaced()));
+        }
         contract.arrival()
                 .largestFile()
                 .filter(most -> file.bytes() > most)

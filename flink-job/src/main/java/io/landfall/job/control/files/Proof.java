@@ -2,7 +2,9 @@ package io.landfall.job.control.files;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
@@ -11,6 +13,7 @@ import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.manifest.Corrections;
 import io.landfall.engine.storage.PartRows;
 import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.UnreadableFileException;
@@ -147,14 +150,39 @@ public final class Proof {
                         .with("expected", then.rows().read()));
             }
         }
+        Corrections corrections = corrections(entry, deviations);
         int both = Math.min(cut.size(), entry.ranges().size());
         for (int from = 0, to = 1; from < both; from = to, to++) {
             while (to < both
                     && sharesParts(entry.ranges().get(from), entry.ranges().get(to))) {
                 to++;
             }
-            rows(entry, range(cut.subList(from, to)), result(entry.ranges().subList(from, to)), deviations);
+            rows(
+                    entry,
+                    range(cut.subList(from, to)),
+                    result(entry.ranges().subList(from, to)),
+                    corrections,
+                    deviations);
         }
+    }
+
+    /** The corrections that the entry names, which must have their hash. */
+    private Corrections corrections(LedgerEntry entry, List<Message> deviations) throws IOException {
+        List<Corrections> read = new ArrayList<>();
+        if (entry.corrections().isPresent()) {
+            KeptCompanion kept = entry.corrections().get();
+            look(deviations, entry, kept.path(), found -> {
+                byte[] json = hdfs.readExisting(kept.path());
+                if (!Hashes.sha256(json).equals(kept.sha256())) {
+                    found.add(Message.of("verify.hash")
+                            .with("path", kept.path())
+                            .with("sha256", Hashes.sha256(json))
+                            .with("expected", kept.sha256()));
+                }
+                read.add(Json.read(json, Corrections.class));
+            });
+        }
+        return read.isEmpty() ? Corrections.NONE : read.get(0);
     }
 
     /** Ranges whose rows lie in the same parts are proved together. */
@@ -183,7 +211,8 @@ public final class Proof {
     }
 
     /** Every record of the range stands once in its parts, or was skipped. */
-    private void rows(LedgerEntry entry, RecordRange range, RangeResult result, List<Message> deviations)
+    private void rows(
+            LedgerEntry entry, RecordRange range, RangeResult result, Corrections corrections, List<Message> deviations)
             throws IOException {
         BitSet seen = new BitSet();
         long curated = 0;
@@ -209,6 +238,14 @@ public final class Proof {
                     .with("rejected", quarantined)
                     .with("expectedStored", expected.stored())
                     .with("expectedRejected", expected.quarantined()));
+        }
+        BitSet dropped = corrections.dropped(range.firstRow(), range.rows());
+        dropped.and(seen);
+        if (!dropped.isEmpty()) {
+            deviations.add(Message.of("verify.dropped")
+                    .with("path", entry.path())
+                    .with("range", range.index())
+                    .with("rows", dropped.cardinality()));
         }
         long skipped = range.rows() - seen.cardinality();
         if (skipped != expected.skipped()) {

@@ -108,14 +108,18 @@ public final class ReprocessFile {
         return claim(file.dataset(), file.fileId(), commandId, known -> still(file, known.newest()), terms);
     }
 
-    /** Claims a generation that differs from the one that counts only in its corrections; see {@link #claim}. */
+    /** Claims a generation that differs from one that can be corrected only in its corrections; see {@link #claim}. */
     public Claim claimCorrected(FileRef file, String commandId, KeptCompanion corrections)
             throws IOException, NotPossibleException {
         Source counting = known -> {
             if (known.newest().flatMap(LedgerEntry::question).isPresent()) {
                 throw new NotPossibleException(Message.of("answer.first").with("file", file.name()));
             }
-            return still(file, known.newestSealed());
+            return still(
+                    file,
+                    known.correctable()
+                            .filter(entry -> entry.file().equals(file))
+                            .or(known::newestSealed));
         };
         return claim(
                 file.dataset(), file.fileId(), commandId, counting, entry -> Terms.of(entry, Optional.of(corrections)));

@@ -114,6 +114,23 @@ public final class FileHistory {
         public Optional<LedgerEntry> newestSealed() {
             return deciding().filter(entry -> entry.status() == Status.SEALED);
         }
+
+        /** The generation whose rejected rows can be corrected: the newest if it failed for their number, or else the one that counts. */
+        public Optional<LedgerEntry> correctable() {
+            return newest().filter(entry -> entry.failure()
+                            .filter(failure -> failure.reason().equals("too-many-rejected"))
+                            .isPresent())
+                    .or(this::newestSealed);
+        }
+
+        /** Whether a generation has the same records as an entry, under the same numbers. */
+        public boolean hasSameRecords(long generation, LedgerEntry entry) {
+            return closed.stream()
+                    .anyMatch(other -> other.file().generation() == generation
+                            && other.sha256().equals(entry.sha256())
+                            && other.layout().equals(entry.layout())
+                            && other.rows().read() == entry.rows().read());
+        }
     }
 
     /** The generations of a file; generations are numbered without a gap. */

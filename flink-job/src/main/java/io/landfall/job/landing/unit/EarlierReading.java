@@ -1,7 +1,6 @@
 package io.landfall.job.landing.unit;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.KeptCompanion;
@@ -11,7 +10,6 @@ import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.correction.CarriedCorrections;
 import io.landfall.engine.correction.CarriedCorrections.Reading;
-import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.inspection.InspectContent;
@@ -83,18 +81,13 @@ final class EarlierReading {
                 old, now.file().name(), original, now.arrivedAt(), base.parameters(), base.layout());
         CarriedCorrections carried = CarriedCorrections.of(
                 Corrections.read(hdfs, kept), original, new Reading(old, before), new Reading(contract, now));
-        byte[] json = Json.bytes(carried.corrections());
+
         String path = Layout.raw(claim.unit(), claim.date()) + "/corrections.json";
-        hdfs.write(path, json);
+
         List<KeptCompanion> companions = new ArrayList<>(now.companions());
         companions.remove(kept.get());
-        companions.add(new KeptCompanion(
-                KeptCompanion.CORRECTIONS,
-                kept.get().fileName(),
-                path,
-                json.length,
-                kept.get().modified(),
-                Hashes.sha256(json)));
+        companions.add(carried.corrections()
+                .write(hdfs, path, kept.get().fileName(), kept.get().modified()));
         Inspection noted = file.inspection().orElseThrow();
         for (Message note : carried.notes()) {
             noted = noted.withNote(note);

@@ -38,11 +38,11 @@ final class PageTrial {
 
     void run() throws Exception {
         try (Browser desktop = Browser.start(folder.resolve("desktop"), false)) {
-            walk(desktop, "en", "Уровни рек 2026", ROWS, "Sent.");
+            walk(desktop, "en", "Уровни рек 2026", ROWS, "3 rows corrected");
         }
         try (Browser phone = Browser.start(folder.resolve("phone"), true)) {
             phone.phone(390, 844);
-            walk(phone, "ru", "Озёра 2026", ROWS.replace("Уровень", "Глубина"), "Отправлено.");
+            walk(phone, "ru", "Озёра 2026", ROWS.replace("Уровень", "Глубина"), "исправлено вручную строк: 3");
         }
     }
 

@@ -1,12 +1,16 @@
-package io.landfall.job.control.files;
+package io.landfall.job.control.corrections;
 
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.RejectOverview.Filter;
 import io.landfall.contract.ledger.RejectedRows;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.correction.RejectListing;
+import io.landfall.engine.correction.RejectedRecords;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
@@ -24,12 +28,14 @@ import java.util.List;
 public final class ListRejects implements Handler {
     private final JobContracts contracts;
     private final Hdfs hdfs;
+    private final PinnedContracts pinned;
     private final FileHistory history;
     private final ExportRejects rejects;
 
     public ListRejects(JobContracts contracts, Hdfs hdfs) {
         this.contracts = contracts;
         this.hdfs = hdfs;
+        this.pinned = new PinnedContracts(hdfs);
         this.history = new FileHistory(hdfs);
         this.rejects = new ExportRejects(hdfs);
     }
@@ -39,13 +45,18 @@ public final class ListRejects implements Handler {
         String dataset = order.dataset(contracts);
         String fileId = order.required(Argument.FILE_ID);
         LedgerEntry entry = history.of(dataset, fileId)
-                .newestSealed()
+                .correctable()
                 .orElseThrow(() -> new RefusedException(Message.of("command.not-sealed")));
         if (order.isOn(Argument.WORKBOOK)) {
             return answer(
                     entry, writeWorkbook(entry, order.find(Argument.LANGUAGE).orElse("en")));
         }
-        RejectedRows rows = rejects.first(entry);
+        RejectedRecords records = RejectedRecords.of(hdfs, pinned, entry);
+        RejectedRows rows = new RejectListing(
+                        records,
+                        Filter.of(order.arguments()),
+                        order.find(Argument.SKIP).orElse(0L))
+                .read(entry.file(), contracts.of(dataset).orElseThrow());
         hdfs.write(Layout.rejects(dataset, fileId), Json.bytes(rows));
         return answer(entry, rows.all());
     }

@@ -1,0 +1,113 @@
+package io.landfall.job.control.corrections;
+
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.KeptCompanion;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.correction.Correction;
+import io.landfall.engine.correction.RejectedRecords;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.PinnedContracts;
+import io.landfall.engine.manifest.Corrections;
+import io.landfall.job.config.JobContracts;
+import io.landfall.job.control.order.Answer;
+import io.landfall.job.control.order.Handler;
+import io.landfall.job.control.order.Order;
+import io.landfall.job.control.order.RefusedException;
+import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.CommandLog;
+import io.landfall.job.landing.claim.ReprocessFile;
+import io.landfall.job.landing.claim.ReprocessFile.NotPossibleException;
+import io.landfall.job.landing.history.FileHistory;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Adds to the corrections of a file, and claims the generation that is read with them. What a command changes is kept
+ * before the claim, so that its replay changes the same.
+ */
+public final class CorrectRows implements Handler {
+    private final JobContracts contracts;
+    private final Hdfs hdfs;
+    private final Action action;
+    private final CommandLog commands;
+    private final PinnedContracts pinned;
+
+    /** Corrects by an action. */
+    public CorrectRows(JobContracts contracts, Hdfs hdfs, Action action) {
+        this.contracts = contracts;
+        this.hdfs = hdfs;
+        this.action = action;
+        this.commands = new CommandLog(hdfs);
+        this.pinned = new PinnedContracts(hdfs);
+    }
+
+    /** What a verb does to rejected rows. */
+    public interface Action {
+        /** Reads a command, for a file that this contract judged. */
+        Correction of(Order order, DatasetContract contract) throws RefusedException;
+    }
+
+    private record Plan(FileRef file, KeptCompanion corrections, Message done) {}
+
+    @Override
+    public Answer carryOut(Order order) throws IOException, RefusedException {
+        Optional<Plan> before = commands.read(order.id(), "plan", Plan.class);
+        Plan plan = before.isPresent() ? before.get() : commands.keep(order.id(), "plan", plan(order), Plan.class);
+        try {
+            Claim claim = new ReprocessFile(hdfs).claimCorrected(plan.file(), order.id(), plan.corrections());
+            return new Answer(
+                    Outcome.DONE,
+                    Message.of("correction.started")
+                            .with("done", plan.done())
+                            .with("file", plan.file().name()),
+                    List.of(claim),
+                    List.of());
+        } catch (NotPossibleException e) {
+            throw new RefusedException(e.coded());
+        }
+    }
+
+    private Plan plan(Order order) throws IOException, RefusedException {
+        String dataset = order.dataset(contracts);
+        FileHistory.OfFile known = new FileHistory(hdfs).of(dataset, order.required(Argument.FILE_ID));
+        LedgerEntry entry =
+                known.correctable().orElseThrow(() -> new RefusedException(Message.of("command.not-sealed")));
+        if (!known.open().isEmpty()) {
+            throw new RefusedException(
+                    Message.of("reprocess.busy").with("file", entry.file().name()));
+        }
+        if (order.find(Argument.GENERATION)
+                .filter(seen -> !known.hasSameRecords(seen, entry))
+                .isPresent()) {
+            throw new RefusedException(Message.of("correction.other-content")
+                    .with("file", entry.file().name()));
+        }
+        RejectedRecords rejects = RejectedRecords.of(hdfs, pinned, entry);
+        Correction.Result result = action.of(order, rejects.contract()).applyTo(rejects);
+        Corrections all = result.corrections().orElseThrow(() -> new RefusedException(result.message()));
+        // In the folder of the corrected generation, so that they expire with it.
+        String path =
+                Layout.raw(new UnitRef(dataset, entry.unit()), LocalDate.ofInstant(entry.modified(), ZoneOffset.UTC))
+                        + "/corrections-" + FileRef.idOf("command", order.id()) + ".json";
+        return new Plan(entry.file(), all.write(hdfs, path, order.verb(), entry.modified()), result.message());
+    }
+
+    @Override
+    public boolean isLong() {
+        return true;
+    }
+
+    @Override
+    public boolean changesFiles() {
+        return true;
+    }
+}
