@@ -1,4 +1,4 @@
-/** Dataset contracts: reads and validates them, and holds columns, CSV dialect, rules and report. */
+/** Dataset contracts: reads and validates them, and holds columns, CSV dialect, rules and report. It is one large package because its public types are released, and their parsers are not public. */
 @NullMarked
 package io.landfall.contract.dataset;
 

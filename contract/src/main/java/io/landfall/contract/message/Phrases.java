@@ -1,6 +1,6 @@
 package io.landfall.contract.message;
 
-import io.landfall.contract.dataset.NearestName;
+import io.landfall.contract.text.SimilarName;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public final class Phrases {
 
     /** Ends a sentence about an unknown name with the nearest known one; empty if none is near. */
     public static Message didYouMean(String name, Collection<String> known) {
-        return NearestName.of(name, known)
+        return SimilarName.of(name, known)
                 .map(nearest -> Message.of("common.did-you-mean").with("name", nearest))
                 .orElse(Message.NONE);
     }
