@@ -14,7 +14,7 @@
 @param List<Change> history
 @param boolean saved
 @param boolean paused
-@template.layout(texts = texts, person = person, title = contract.title(), assets = List.of("editor.css"), content = @`
+@template.layout(texts = texts, person = person, title = contract.title(), assets = List.of("editor.css", "overview.css"), content = @`
   <p class="back"><a href="/datasets">${texts.get("datasets")}</a></p>
   <h1><bdi>${contract.title()}</bdi></h1>
   @if(saved)
@@ -28,6 +28,9 @@
   @endif
   <p class="${paused ? "waiting" : "stored"}"><span class="state">${texts.get(paused ? "dataset.paused" : "dataset.active")}</span>
     ${contract.dataset()} · ${texts.get("version", contract.version())} · <a href="/?dataset=${contract.dataset()}">${texts.get("files")}</a></p>
+  <div id="overview" data-load="/datasets/${contract.dataset()}/overview?part=true">
+    <p><a href="/datasets/${contract.dataset()}/overview">${texts.get("overview.title")}</a></p>
+  </div>
   @if(RuleWords.source(contract, texts).isPresent())
     <p>${RuleWords.source(contract, texts).get()}
       @if(MessagePages.topic(contract).isPresent())<a class="senders" href="/datasets/${contract.dataset()}/messages">${texts.get("topic.newest")}</a>@endif</p>

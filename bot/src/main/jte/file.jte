@@ -1,5 +1,6 @@
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.file.ShownQuestion
+@import io.landfall.bot.file.FileOptions
 @import io.landfall.bot.file.FileView
 @import io.landfall.bot.text.Texts
 @import io.landfall.bot.report.Reports
@@ -12,6 +13,7 @@
 @param Person person
 @param FileView file
 @param String remark
+@param FileOptions options
 @param Optional<ShownQuestion> asked
 @param long sharing
 @param List<FileView> generations
@@ -20,7 +22,7 @@
 @template.layout(texts = texts, person = person, title = file.file().name(), content = @`
   <p class="back"><a href="/">${texts.get("files")}</a></p>
   <h1><bdi>${file.file().name()}</bdi></h1>
-  <p class="${file.state()}"><span class="state">${texts.get("state." + file.state())}</span> ${file.dataset()}@if(file.bytes() > 0) · ${texts.bytes(file.bytes())}@endif</p>
+  <p class="${file.state()}"><span class="state">${texts.get("state." + file.state())}</span> ${file.dataset()}@if(!file.sender().isEmpty()) · <bdi>${file.sender()}</bdi>@endif@if(file.bytes() > 0) · ${texts.bytes(file.bytes())}@endif</p>
   @if(asked.isPresent())
     @template.question(texts = texts, asked = asked.get())
     @if(sharing > 1)
@@ -49,6 +51,7 @@
   @if(successor.isEmpty())
     @template.editor.hints(texts = texts, file = file)
   @endif
+  @template.options(texts = texts, file = file, options = options)
   @if(file.rows().read() > 0)
     <dl class="numbers">
       <div><dt>${texts.get("read")}</dt><dd>${texts.number(file.rows().read())}</dd></div>
@@ -148,6 +151,9 @@
   @endif
   @if(successor.isEmpty() && List.of("stored", "partly", "empty", "failed", "asking").contains(file.state()))
     <h2>${texts.get("actions")}</h2>
+    @if(!options.senders().isEmpty() && !file.contract().isEmpty())
+      @template.sender(texts = texts, file = file, names = options.senders())
+    @endif
     <p class="actions">
       <button data-post="/files/${file.file().key()}/reprocess">${texts.get("reprocess")}</button>
       @if(file.reading().answered())

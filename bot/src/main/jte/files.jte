@@ -1,4 +1,5 @@
 @import io.landfall.bot.person.Person
+@import io.landfall.bot.dataset.Datasets
 @import io.landfall.bot.file.FileGroup
 @import io.landfall.bot.file.FileList
 @import io.landfall.bot.file.FileView
@@ -12,20 +13,31 @@
 @param List<FileView> files
 @param FileList list
 @param long asking
+@param Map<String, Boolean> dismissals
 @param Map<FileGroup, Integer> counts
 @param Map<String, String> arrived
-@param List<Dataset> datasets
+@param Datasets datasets
 @template.layout(texts = texts, person = person, title = texts.get("files"), content = @`
   <h1 class="hidden">${texts.get("files")}</h1>
   <section id="drop" class="drop" aria-label="${texts.get("upload.choose")}" data-sent="${texts.get("upload.sent")}" data-failed="${texts.get("upload.failed")}">
     <label>${texts.get("upload.dataset")}
-      <input id="dataset" list="datasets" placeholder="${texts.get("upload.new")}" pattern="[a-z][a-z0-9\-]{0,63}" value="${list.dataset()}" autocomplete="off">
+      <select id="dataset">
+        <option value="">${texts.get("upload.new")}</option>
+        @for(Dataset dataset : datasets.all())
+          <option value="${dataset.dataset()}" selected="${dataset.dataset().equals(list.dataset())}">${datasets.title(dataset.dataset())}</option>
+        @endfor
+      </select>
     </label>
-    <datalist id="datasets">
-      @for(Dataset dataset : datasets)
-        <option value="${dataset.dataset()}">${dataset.title()}</option>
-      @endfor
-    </datalist>
+    @for(Dataset dataset : datasets.all())
+      @if(!datasets.senders(dataset.dataset()).all().isEmpty())
+        <label id="senders-of-${dataset.dataset()}" hidden>${texts.get("overview.sender")}
+          <select>
+            <option value="">${texts.get("overview.automatic")}</option>
+            @for(String name : datasets.senders(dataset.dataset()).names())<option value="${name}">${name}</option>@endfor
+          </select>
+        </label>
+      @endif
+    @endfor
     <label class="button">${texts.get("upload.choose")}<input id="chosen" type="file" multiple></label>
     <span class="hint">${texts.get("upload.drop")}</span>
   </section>
@@ -64,14 +76,10 @@
       <tbody>
         @for(FileView file : files)
           <tr class="${file.state()}">
-            <td><a href="/files/${file.file().key()}"><bdi>${file.file().name()}</bdi></a>@if(!file.file().dataset().equals(Layout.NO_DATASET))<small>${file.dataset()}</small>@endif</td>
-            <td><span class="state">${texts.get("state." + file.state())}</span>
-              @if(file.state().equals("proposed"))
-                <small><a href="/datasets/${file.file().dataset()}">${texts.get("proposal.review")}</a></small>
-              @elseif(file.state().equals("waiting"))
-                <small>${texts.get("waits-for")} <bdi>${texts.said(file.message())}</bdi></small>
-              @elseif(List.of("failed", "asking").contains(file.state()))
-                <small><bdi>${texts.said(file.message())}</bdi></small>
+            <td><a href="/files/${file.file().key()}"><bdi>${file.file().name()}</bdi></a>@if(!file.file().dataset().equals(Layout.NO_DATASET))<small><a href="/datasets/${file.file().dataset()}">${file.dataset()}</a>@if(!file.sender().isEmpty()) · <bdi>${file.sender()}</bdi>@endif</small>@endif</td>
+            <td>@template.standing(texts = texts, file = file)
+              @if(dismissals.containsKey(file.file().key()))
+                @template.remedies(texts = texts, file = file, dismissed = dismissals.get(file.file().key()))
               @endif</td>
             <td class="number">${file.rows().read() > 0 ? texts.number(file.rows().stored()) : ""}</td>
             <td class="number">${file.rows().quarantined() > 0 ? texts.number(file.rows().quarantined()) : ""}</td>

@@ -9,6 +9,7 @@ import io.landfall.bot.contracts.DatasetPages;
 import io.landfall.bot.contracts.MessagePages;
 import io.landfall.bot.control.AcceptButton;
 import io.landfall.bot.control.CommandResultNotifier;
+import io.landfall.bot.control.OwnCommands;
 import io.landfall.bot.control.PausedDatasets;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.control.VerbCommand;
@@ -21,6 +22,7 @@ import io.landfall.bot.event.EventReaction;
 import io.landfall.bot.event.LastSeen;
 import io.landfall.bot.event.TakeEvents;
 import io.landfall.bot.file.AnswerButton;
+import io.landfall.bot.file.Attention;
 import io.landfall.bot.file.DetailsButton;
 import io.landfall.bot.file.Digests;
 import io.landfall.bot.file.FileCommandButton;
@@ -47,6 +49,7 @@ import io.landfall.bot.outgoing.OutgoingEvents;
 import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.outgoing.PublishEvents;
 import io.landfall.bot.outgoing.SendMessages;
+import io.landfall.bot.overview.OverviewPages;
 import io.landfall.bot.people.InviteCommand;
 import io.landfall.bot.people.PeopleCommand;
 import io.landfall.bot.people.PersonButton;
@@ -59,6 +62,7 @@ import io.landfall.bot.report.ReportPages;
 import io.landfall.bot.report.Reports;
 import io.landfall.bot.rows.RejectPages;
 import io.landfall.bot.rows.SamplePages;
+import io.landfall.bot.schedule.Excuses;
 import io.landfall.bot.schedule.WatchDatasets;
 import io.landfall.bot.service.ServiceNotifier;
 import io.landfall.bot.service.Services;
@@ -69,6 +73,7 @@ import io.landfall.bot.subscription.MessagesCommand;
 import io.landfall.bot.table.TablePages;
 import io.landfall.bot.telegram.FileSource;
 import io.landfall.bot.text.Texts;
+import io.landfall.bot.totals.KeptTotals;
 import io.landfall.bot.upload.InboxFolder;
 import io.landfall.bot.upload.SentFiles;
 import io.landfall.bot.upload.Uploads;
@@ -81,6 +86,7 @@ import io.landfall.bot.web.WebServer;
 import io.landfall.bot.worker.BackgroundWorker;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.command.Role;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -130,6 +136,8 @@ final class Bot implements AutoCloseable {
     private final TakeEvents takeEvents;
     private final AnswerUpdates answerUpdates;
     private final WatchDatasets watchDatasets;
+
+    private final KeptTotals totals;
     private final List<WebFeature> pages;
     private final List<BackgroundWorker> workers = new ArrayList<>();
 
@@ -161,7 +169,8 @@ final class Bot implements AutoCloseable {
         this.changes = new PageChanges(clock);
         this.webCommands = new WebCommands(database, events, records, clock);
         this.hdfs = WebHdfsFiles.at(settings.webHdfs(), settings.hdfs());
-        this.watchDatasets = new WatchDatasets(database, datasets, hdfs, events, files, clock);
+        this.totals = new KeptTotals(database, settings.rows(), changes::touch, clock);
+        this.watchDatasets = new WatchDatasets(database, datasets, hdfs, totals, changes::touch, events, files, clock);
 
         this.fileNotifier =
                 new FileNotifier(files, digests, questions, datasets, chats, messages, settings.eraseAfter());
@@ -212,7 +221,12 @@ final class Bot implements AutoCloseable {
                 new FilePages(database, files, questions, datasets, reports, webCommands, settings.eraseAfter()),
                 new SamplePages(webCommands, hdfs, datasets),
                 new RejectPages(database, webCommands, hdfs),
-                new Uploads(inbox, webCommands),
+                new Uploads(
+                        inbox,
+                        webCommands,
+                        datasets,
+                        key -> database.inTransaction(transaction -> files.named(transaction, key))),
+                new OverviewPages(database, datasets, totals, new Attention(datasets), clock),
                 new DatasetPages(database, datasets, paused, hdfs, webCommands),
                 new MessagePages(hdfs, settings.kafka(), webCommands),
                 new TablePages(settings.rows()),
@@ -231,6 +245,11 @@ final class Bot implements AutoCloseable {
                 new DeploymentNotifier(new Deployments(), chats, messages),
                 new ReportNotifier(deliveries, pending, digests, mails, chats, messages),
                 new CommandResultNotifier(pending, paused),
+                new OwnCommands(
+                        Map.of(Verb.DISMISS, new Attention(datasets), Verb.EXCUSE, new Excuses(datasets)),
+                        events,
+                        changes::touch,
+                        clock),
                 reports,
                 records);
     }
@@ -269,6 +288,11 @@ final class Bot implements AutoCloseable {
     /** Does what is due. */
     WatchDatasets watchDatasets() {
         return watchDatasets;
+    }
+
+    /** Adds up the rows of datasets. */
+    KeptTotals totals() {
+        return totals;
     }
 
     /** Finds the files that no longer wait. */
@@ -315,6 +339,7 @@ final class Bot implements AutoCloseable {
     void start(EventTarget publisher) {
         PublishEvents publish = publishEvents(publisher);
         workers.add(BackgroundWorker.start("publish", toPublish, publish::publishWaiting));
+        workers.add(BackgroundWorker.start("totals", totals.signal(), totals::refresh));
         work("mail", mails::sendNext);
         work("digests", digests::showChanged);
         work("waiting-files", waitingFiles::check);

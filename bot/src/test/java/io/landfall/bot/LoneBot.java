@@ -49,6 +49,11 @@ final class LoneBot implements AutoCloseable {
 
     /** A bot whose pages other machines see at this address. */
     LoneBot(Path folder, URI webHdfs, Optional<URI> webAddress, Long... chats) {
+        this(folder, webHdfs, webAddress, new RowsDatabase("", ""), chats);
+    }
+
+    /** A bot that finds the published rows here. */
+    LoneBot(Path folder, URI webHdfs, Optional<URI> webAddress, RowsDatabase rows, Long... chats) {
         BotSettings settings = new BotSettings(
                 "local",
                 URI.create("http://127.0.0.1"),
@@ -67,7 +72,7 @@ final class LoneBot implements AutoCloseable {
                 webHdfs,
                 0,
                 webAddress,
-                new RowsDatabase("", ""),
+                rows,
                 Map.of("Flink", URI.create("http://127.0.0.1:2/")));
         database = TestDatabase.open(folder);
         TestEvents.keepDatasets(database);

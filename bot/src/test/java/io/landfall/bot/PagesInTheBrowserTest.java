@@ -229,12 +229,12 @@ final class PagesInTheBrowserTest {
         open("/");
         WebElement chosen = browser.driver().findElement(By.id("chosen"));
         WebElement dataset = browser.driver().findElement(By.id("dataset"));
-        dataset.sendKeys("rivers");
+        dataset.findElement(By.cssSelector("[value=climate-daily]")).click();
         browser.driver().executeScript("arguments[0].blur()", dataset);
         bot.take(List.of(TestEvents.arrived(TestEvents.file("next.csv"))));
         browser.await("main td", "next.csv");
         assertThat(chosen.isEnabled()).isTrue();
-        assertThat(dataset.getAttribute("value")).isEqualTo("rivers");
+        assertThat(dataset.getAttribute("value")).isEqualTo("climate-daily");
     }
 
     @Test

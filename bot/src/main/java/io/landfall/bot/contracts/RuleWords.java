@@ -36,7 +36,9 @@ public final class RuleWords {
     /** What a column's values must be. */
     public static List<String> rules(Column column, DatasetContract contract, Texts texts) {
         List<String> rules = new ArrayList<>();
-        if (column.fromName().isPresent()) {
+        if (contract.senders().columns().contains(column.name())) {
+            rules.add(texts.get("overview.from-sender"));
+        } else if (column.fromName().isPresent()) {
             rules.add(texts.get(contract.reading().fromSheet().contains(column.name()) ? "must.sheet" : "must.name"));
         }
         if (column.required()) {

@@ -21,7 +21,8 @@ public final class Transaction {
     private final Connection connection;
     private final List<Runnable> afterCommit = new ArrayList<>();
 
-    Transaction(Connection connection) {
+    /** The caller ends the transaction of this connection. */
+    public Transaction(Connection connection) {
         this.connection = connection;
     }
 

@@ -9,6 +9,7 @@ import io.landfall.contract.event.EventData.Dataset;
 import io.landfall.contract.event.EventData.DatasetsChanged;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.sender.Senders;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -86,5 +87,10 @@ public final class Datasets implements EventReaction {
     /** The dataset of this name, if there is one. */
     public Optional<Dataset> named(String name) {
         return all().stream().filter(dataset -> dataset.dataset().equals(name)).findFirst();
+    }
+
+    /** The senders of a dataset; none if its contract is not known. */
+    public Senders senders(String dataset) {
+        return contract(dataset).map(DatasetContract::senders).orElse(Senders.NONE);
     }
 }

@@ -8,7 +8,8 @@ public enum FileGroup {
     ALL("stage <> 'WENT_ON'"),
     /** Those that someone should look at: they wait, have failed, or have rejected rows. */
     ATTENTION(
-            "(stage in ('WAITING', 'ASKING', 'FAILED') or (stage = 'SEALED' and (rows_quarantined > 0 or rows_stored = 0)))"),
+            "dismissed_in is distinct from stage and "
+                    + "(stage in ('WAITING', 'ASKING', 'FAILED') or (stage = 'SEALED' and (rows_quarantined > 0 or rows_stored = 0)))"),
     /** Those that are being processed. */
     WORKING("stage in ('ARRIVED', 'LANDED', 'VALIDATED', 'PREPROCESSED')"),
     /** Those of which rows are stored. */

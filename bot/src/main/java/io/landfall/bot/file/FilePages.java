@@ -39,6 +39,7 @@ public final class FilePages implements WebFeature {
     private final FileStates files;
     private final OpenQuestions questions;
     private final Datasets datasets;
+
     private final Reports reports;
     private final WebCommands commands;
     private final Duration eraseAfter;
@@ -74,6 +75,11 @@ public final class FilePages implements WebFeature {
                                 FileCommandButton.request(verb, state(context).file())));
             }
         }
+        routes.post(
+                "/files/{key}/move",
+                context -> commands.answerForm(
+                        context,
+                        Verb.JOIN.with(Argument.NAME, state(context).file().name())));
         routes.get("/questions", this::openQuestions);
         routes.post("/files/{key}/answer/{action}", this::answer);
     }
@@ -110,7 +116,10 @@ public final class FilePages implements WebFeature {
                         "list",
                         new FileList(group, dataset, from, page.size() > PAGE ? from + PAGE : 0),
                         "asking",
-                        database.inTransaction(questions::waiting),
+                        database.inTransaction(Attention::asking),
+                        "dismissals",
+                        database.inTransaction(transaction -> Attention.dismissals(
+                                transaction, page.stream().map(FileView::file).toList())),
                         "counts",
                         sums(counts, dataset),
                         "arrived",
@@ -118,7 +127,7 @@ public final class FilePages implements WebFeature {
                                 .collect(Collectors.toMap(
                                         Function.identity(), datasets::title, (one, other) -> one, TreeMap::new)),
                         "datasets",
-                        datasets.all()));
+                        datasets));
     }
 
     /** The counts of a dataset, or of all. */
@@ -173,6 +182,13 @@ public final class FilePages implements WebFeature {
                         database.inTransaction(transaction -> questions.sharedBy(transaction, state))
                                 .map(ShownQuestion::count)
                                 .orElse(0L),
+                        "options",
+                        new FileOptions(
+                                Optional.ofNullable(database.inTransaction(
+                                                transaction -> Attention.dismissals(transaction, List.of(file)))
+                                        .get(file.key())),
+                                datasets.senders(file.dataset()).names(),
+                                state.hasNoDataset() ? datasets.all() : List.of()),
                         "successor",
                         successor,
                         "file",

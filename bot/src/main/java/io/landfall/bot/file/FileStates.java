@@ -47,6 +47,11 @@ public final class FileStates {
                 .filter(known -> press.person().sees(known.file().dataset()));
     }
 
+    /** The generation with a key. */
+    public Optional<FileRef> named(Transaction transaction, String fileKey) {
+        return find(transaction, fileKey).map(FileState::file);
+    }
+
     /** What is known of all generations of a file. */
     List<FileState> generations(Transaction transaction, String fileId) {
         return transaction.query("select body from landed_file where file_id = ?", FileStates::read, fileId);
@@ -76,8 +81,9 @@ public final class FileStates {
         RowCounts rows = state.rows().orElse(RowCounts.NONE);
         String body = new String(Json.bytes(state), StandardCharsets.UTF_8);
         int known = transaction.update(
-                "update landed_file set stage = ?, arrived_at = ?, finished_at = ?, rows_read = ?, rows_stored = ?,"
+                "update landed_file set sender = ?, stage = ?, arrived_at = ?, finished_at = ?, rows_read = ?, rows_stored = ?,"
                         + " rows_quarantined = ?, body = ? where file_key = ?",
+                state.sender(),
                 state.standing(),
                 state.time(EventType.FILE_ARRIVED),
                 state.finishedAt(),
@@ -142,7 +148,7 @@ public final class FileStates {
     }
 
     /** Puts a file into the lists it belongs to now, and counts it there. */
-    private static void list(Transaction transaction, FileRef file) {
+    static void list(Transaction transaction, FileRef file) {
         Set<FileGroup> before = lists(transaction, file);
         transaction.update(
                 "update landed_file set "
@@ -336,8 +342,9 @@ public final class FileStates {
 
     private static void insert(Transaction transaction, FileRef file, FileState state, RowCounts rows, String body) {
         transaction.update(
-                "insert into landed_file (file_key, file_id, dataset, name, stage, arrived_at, finished_at, rows_read,"
-                        + " rows_stored, rows_quarantined, body) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                "insert into landed_file (sender, file_key, file_id, dataset, name, stage, arrived_at, finished_at, rows_read,"
+                        + " rows_stored, rows_quarantined, body) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                state.sender(),
                 file.key(),
                 file.fileId(),
                 file.dataset(),

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  *     partly}, {@code empty}, {@code failed}, {@code duplicate}, {@code corrected}, {@code ended} or {@code withdrawn}
  * @param since when its newest stage was reached, if it was
  * @param dataset what people call its dataset
+ * @param sender whose it is; empty if unknown
  * @param bytes its length; 0 if unknown
  * @param rows its rows; none if they are not known yet
  * @param message why it is so, as the job says it; may be empty
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
 public record FileView(
         FileRef file,
         String dataset,
+        String sender,
         String state,
         Optional<Instant> since,
         long bytes,
@@ -62,6 +64,7 @@ public record FileView(
         return new FileView(
                 state.file(),
                 datasets.title(state.file().dataset()),
+                state.sender().orElse(""),
                 word(state),
                 state.times().values().stream()
                         .max(Comparator.naturalOrder())

@@ -104,13 +104,6 @@ public final class OpenQuestions {
                 .toList();
     }
 
-    /** How many files wait. */
-    long waiting(Transaction transaction) {
-        return transaction
-                .first("select count(*) from asking_file", row -> row.getLong(1))
-                .orElse(0L);
-    }
-
     private static Optional<ShownQuestion> find(Transaction transaction, String key) {
         List<FileState> first = transaction.query(
                 "select body from asking_file join landed_file using (file_key)"

@@ -4,6 +4,9 @@ import io.landfall.bot.database.Transaction;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.OutgoingEvents;
 import io.landfall.bot.service.ServiceText;
+import io.landfall.bot.service.Services;
+import io.landfall.bot.totals.KeptTotals;
+import io.landfall.bot.totals.SenderTotals;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
@@ -13,20 +16,30 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.schedule.ArrivedFile;
 import io.landfall.contract.schedule.Delivery;
 import io.landfall.contract.schedule.DeliveryRules;
+import io.landfall.contract.schedule.ExpectedFiles;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Notices when files that a contract expects have not come, and when they are there after all. To everyone else that is a
  * service which fails, one for each delivery.
  */
 public final class MissingFiles {
+
+    /** Begins the name of the moment since which the deadlines of a dataset are watched. */
+    static final String WATCHED = "expected:";
+
     /** For so long a delivery is waited for. */
     private static final Duration PATIENCE = Duration.ofDays(14);
 
@@ -40,12 +53,15 @@ public final class MissingFiles {
 
     private final OutgoingEvents events;
     private final FileStates files;
+    private final KeptTotals totals;
     private final AutomaticReports reports;
     private final Moments moments;
 
-    MissingFiles(OutgoingEvents events, FileStates files, AutomaticReports reports, Moments moments) {
+    MissingFiles(
+            OutgoingEvents events, FileStates files, KeptTotals totals, AutomaticReports reports, Moments moments) {
         this.events = events;
         this.files = files;
+        this.totals = totals;
         this.reports = reports;
         this.moments = moments;
     }
@@ -55,10 +71,36 @@ public final class MissingFiles {
         return new Moments().names(transaction, ServiceText.FILES).size();
     }
 
+    /** The open alarms of a dataset that expects files by their names, by the first days of their deliveries. */
+    public static Map<LocalDate, Message> byName(Transaction transaction, DatasetContract contract) {
+        String prefix = ServiceText.FILES + contract.dataset() + ":";
+        Map<LocalDate, Message> alarms = new TreeMap<>();
+        if (expectsNames(contract)) {
+            new Services()
+                    .troubled(transaction).stream()
+                            .filter(alarm -> alarm.name().startsWith(prefix))
+                            .forEach(alarm -> alarms.put(
+                                    LocalDate.parse(alarm.name().substring(prefix.length())), alarm.detail()));
+            Excuses.of(transaction, contract.dataset()).stream()
+                    .filter(key -> key.sender().equals(Excuses.ALL))
+                    .forEach(key -> alarms.remove(key.period()));
+        }
+        return alarms;
+    }
+
+    /** The files of senders take the place of the one file of any name that is expected by default. */
+    private static boolean expectsNames(DatasetContract contract) {
+        return contract.arrival()
+                .deliveries()
+                .filter(rules -> contract.senders().expected().isEmpty()
+                        || !rules.files().equals(List.of(ExpectedFiles.ANY)))
+                .isPresent();
+    }
+
     /** Looks at the deliveries of a dataset that are awaited. */
     void look(Transaction transaction, DatasetContract contract, Instant now) {
         String dataset = contract.dataset();
-        String begin = "expected:" + dataset;
+        String begin = WATCHED + dataset;
         List<String> known = moments.names(transaction, ServiceText.FILES + dataset + ":");
         Optional<DeliveryRules> rules = contract.arrival().deliveries();
         if (rules.isEmpty()) {
@@ -68,17 +110,27 @@ public final class MissingFiles {
         }
         Instant since = moments.first(transaction, begin, now);
         Instant patience = now.minus(PATIENCE);
-        List<Delivery> awaited = rules.get().since(since.isAfter(patience) ? since : patience, now);
+        Set<SenderTotals.Key> excused = Excuses.of(transaction, dataset);
+        List<Delivery> awaited = rules.get().since(since.isAfter(patience) ? since : patience, now).stream()
+                .filter(delivery -> !excused.contains(new SenderTotals.Key(Excuses.ALL, delivery.from())))
+                .toList();
         known.stream()
                 .filter(name -> awaited.stream()
                         .noneMatch(delivery -> name(dataset, delivery).equals(name)))
                 .forEach(name -> settled(transaction, name, GIVEN_UP, now));
+        boolean hasSenders = !contract.senders().expected().isEmpty();
+        Optional<DeliveryGrid> grid = hasSenders ? grid(transaction, contract, now) : Optional.empty();
+        if (awaited.isEmpty() || (hasSenders && grid.isEmpty())) {
+            return;
+        }
         Instant oldest = awaited.get(awaited.size() - 1).dueBefore().minus(EARLY);
-        List<ArrivedFile> arrived = files.stored(transaction, dataset, oldest);
+        List<ArrivedFile> arrived = expectsNames(contract) ? files.stored(transaction, dataset, oldest) : List.of();
         boolean isFirst = true;
         for (int i = awaited.size() - 1; i >= 0; i--) {
             Delivery delivery = awaited.get(i);
-            List<String> missing = rules.get().missing(delivery, arrived);
+            List<String> missing =
+                    new ArrayList<>(expectsNames(contract) ? rules.get().missing(delivery, arrived) : List.of());
+            grid.ifPresent(senders -> missing.addAll(senders.outstanding(delivery.from())));
             if (missing.isEmpty()) {
                 reports.complete(transaction, contract, delivery, now);
                 if (known.contains(name(dataset, delivery))) {
@@ -93,6 +145,14 @@ public final class MissingFiles {
                 moments.keep(transaction, begin, delivery.due());
             }
         }
+    }
+
+    /** Empty while it may lack a stored file: a slow publisher must not make a sender late. */
+    private Optional<DeliveryGrid> grid(Transaction transaction, DatasetContract contract, Instant now) {
+        return totals.of(contract, contract.overview().total())
+                .totals()
+                .filter(sums -> !sums.isBehind(transaction, contract.dataset()))
+                .map(sums -> DeliveryGrid.of(transaction, contract, sums, now));
     }
 
     /** Ends the alarms of datasets that have no contract any more. */

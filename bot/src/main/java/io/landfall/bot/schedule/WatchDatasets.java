@@ -5,6 +5,7 @@ import io.landfall.bot.database.DatabaseException;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.OutgoingEvents;
+import io.landfall.bot.totals.KeptTotals;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.ledger.LedgerFiles;
@@ -30,6 +31,8 @@ public final class WatchDatasets {
     private final Database database;
     private final Datasets known;
     private final ContractStore store;
+    private final NewSenders senders;
+    private final Runnable onChange;
     private final Moments moments = new Moments();
     private final AutomaticReports reports;
     private final MissingFiles missing;
@@ -37,14 +40,23 @@ public final class WatchDatasets {
     private int set;
     private List<DatasetContract> contracts = List.of();
 
-    /** Reads contracts from these files. */
+    /** Reads contracts from these files, and calls {@code onChange} when it has others. */
     public WatchDatasets(
-            Database database, Datasets known, LedgerFiles hdfs, OutgoingEvents events, FileStates files, Clock clock) {
+            Database database,
+            Datasets known,
+            LedgerFiles hdfs,
+            KeptTotals totals,
+            Runnable onChange,
+            OutgoingEvents events,
+            FileStates files,
+            Clock clock) {
         this.database = database;
         this.known = known;
         this.store = new ContractStore(hdfs);
+        this.onChange = onChange;
+        this.senders = new NewSenders(events, moments);
         this.reports = new AutomaticReports(events, files, moments);
-        this.missing = new MissingFiles(events, files, reports, moments);
+        this.missing = new MissingFiles(events, files, totals, reports, moments);
         this.clock = clock;
     }
 
@@ -56,6 +68,7 @@ public final class WatchDatasets {
             try {
                 database.change(transaction -> {
                     reports.scheduled(transaction, contract, now);
+                    senders.look(transaction, contract, now);
                     missing.look(transaction, contract, now);
                     reports.changed(transaction, contract, now);
                 });
@@ -89,6 +102,7 @@ public final class WatchDatasets {
                 contracts = List.copyOf(read);
                 known.follow(contracts);
                 set = newer.get().number();
+                onChange.run();
             }
         } catch (IOException e) {
             throw new UncheckedIOException("the contracts in force can't be read", e);

@@ -14,12 +14,12 @@ import java.util.Properties;
  */
 public record RowsDatabase(String url, String password) {
     /** Whether there is one that may be asked. */
-    boolean isThere() {
+    public boolean isThere() {
         return url.startsWith("jdbc:postgresql:") && !password.isEmpty();
     }
 
     /** Connects for questions that may take so long. */
-    Connection connect(Duration longest) throws SQLException {
+    public Connection connect(Duration longest) throws SQLException {
         Properties login = new Properties();
         login.setProperty("user", "reader");
         login.setProperty("password", password);

@@ -84,16 +84,33 @@ public final class InboxFolder {
         if (!problem.isEmpty()) {
             throw new IllegalArgumentException(problem);
         }
+        put(dataset.isEmpty() ? name : dataset + "/" + name, content);
+    }
+
+    /** The same at a path below the inbox. Below a dataset's folder it follows no links. */
+    void put(String path, InputStream content) throws IOException {
         if (!sentinel.isEmpty() && !isMounted()) {
             throw new IOException("the inbox is not mounted: " + inbox.resolve(sentinel) + " is missing");
         }
-        Path folder = Files.createDirectories(inbox.resolve(dataset));
+        String[] names = path.split("/", -1);
+        Path folder = Files.createDirectories(inbox);
+        for (int i = 0; i < names.length - 1; i++) {
+            folder = folder.resolve(names[i]);
+            if (names[i].equals("..") || (i > 0 && Files.isSymbolicLink(folder))) {
+                throw new IOException(path + " is not in the inbox");
+            }
+            Files.createDirectories(folder);
+        }
         Path part = Files.createTempFile(folder, ".upload-", ".part");
         try {
             try (OutputStream out = Files.newOutputStream(part)) {
                 content.transferTo(out);
             }
-            Files.move(part, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(
+                    part,
+                    folder.resolve(names[names.length - 1]),
+                    StandardCopyOption.ATOMIC_MOVE,
+                    StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(part);
         }

@@ -37,7 +37,12 @@ public final class PageChanges implements EventReaction, WebFeature {
     @Override
     public void react(Transaction transaction, StageEvent event) {
         if (SHOWN.contains(event.type())) {
-            transaction.afterCommit(() -> last.updateAndGet(before -> Math.max(before + 1, clock.millis())));
+            transaction.afterCommit(this::touch);
         }
+    }
+
+    /** Has open pages load again. */
+    public void touch() {
+        last.updateAndGet(before -> Math.max(before + 1, clock.millis()));
     }
 }

@@ -87,7 +87,7 @@ public final class WebCommands implements EventReaction, WebFeature {
 
     private Command command(Context context, Request request) {
         Person person = permit(context, request.verb().role(), request.verb().word() + " " + request.arguments());
-        return new Command(request.verb().word(), request.arguments(), person.id() == 0 ? "web" : "web:" + person.id());
+        return new Command(request.verb().word(), request.arguments(), requester(person));
     }
 
     /** Returns the command's id. */
@@ -117,6 +117,16 @@ public final class WebCommands implements EventReaction, WebFeature {
                 throw new IllegalStateException("a result is never completed with an exception", e);
             }
         }
+    }
+
+    private static String requester(Person person) {
+        return person.id() == 0 ? "web" : "web:" + person.id();
+    }
+
+    /** Records that a person put a file at a path of the inbox. */
+    public void recordSent(Person person, String path) {
+        database.change(
+                transaction -> records.done(transaction, "web-" + UUID.randomUUID(), requester(person), "send", path));
     }
 
     /** Who asks for something, if the person may do it; notes it otherwise. */

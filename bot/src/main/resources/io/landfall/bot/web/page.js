@@ -241,24 +241,47 @@ document.addEventListener("change", (event) => {
   }
 });
 
-async function upload(files) {
-  const drop = document.getElementById("drop");
-  const dataset = document.getElementById("dataset").value.trim();
+/** Sends files to an address, followed by their names. */
+async function sendFiles(files, address, sender, texts) {
   for (const file of files) {
-    const path = `/inbox/${dataset ? `${encodeURIComponent(dataset)}/` : ""}${encodeURIComponent(file.name)}`;
     tell(`${file.name} …`);
-    const answer = await request(path, { method: "PUT", body: file });
+    const query = sender ? `?${new URLSearchParams({ sender })}` : "";
+    const answer = await request(`${address}/${encodeURIComponent(file.name)}${query}`, { method: "PUT", body: file });
     if (!answer.ok) {
-      tell(`${drop.dataset.failed} ${file.name}: ${await answer.text()}`, true);
+      tell(`${texts.failed ?? ""} ${file.name}: ${await answer.text()}`, true);
       return;
     }
   }
-  tell(drop.dataset.sent);
+  tell(texts.sent);
 }
 
-document.addEventListener("change", (event) => {
-  if (event.target.id === "chosen") {
-    upload(event.target.files);
+/** A sender is chosen for one upload only: the next file is mostly another one's. */
+function upload(files) {
+  const dataset = document.getElementById("dataset").value;
+  const sender = document.querySelector(`#senders-of-${dataset} select`);
+  sendFiles([...files], dataset ? `/inbox/${dataset}` : "/inbox", sender?.value, document.getElementById("drop").dataset);
+  if (sender) {
+    sender.value = "";
+  }
+}
+
+function showSenders() {
+  for (const label of document.querySelectorAll("[id^=senders-of-]")) {
+    label.hidden = label.id !== `senders-of-${document.getElementById("dataset").value}`;
+  }
+}
+document.addEventListener("renewed", showSenders);
+window.addEventListener("pageshow", showSenders);
+
+document.addEventListener("change", ({ target }) => {
+  if (target.id === "dataset") {
+    showSenders();
+  } else if (target.id === "chosen") {
+    upload(target.files);
+    target.value = ""; // the same file may be chosen again
+  } else if (target.dataset.put) {
+    sendFiles([...target.files], target.dataset.put, target.dataset.sender, target.dataset);
+    target.value = "";
   }
 });
 for (const kind of ["dragover", "dragleave", "drop"]) {

@@ -6,6 +6,7 @@ import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,7 @@ public record LastingAnswers(List<Lasting> answers) {
      * @param choice the value of the choice
      * @param label question and choice for people
      * @param alias what it added to the contract; such an answer holds through the contract, for all folders
+     * @param sender whose files it holds for, in any folder
      */
     public record Lasting(
             String question,
@@ -41,8 +43,26 @@ public record LastingAnswers(List<Lasting> answers) {
             Message label,
             Optional<Alias> alias,
             String by,
-            Instant at) {
+            Instant at,
+            Optional<String> sender) {
+
         private static final String INCLUDE = "include:";
+
+        /** An answer for a folder. */
+        public Lasting(
+                String question,
+                String folder,
+                String choice,
+                Message label,
+                Optional<Alias> alias,
+                String by,
+                Instant at) {
+            this(question, folder, choice, label, alias, by, at, Optional.empty());
+        }
+
+        private String key() {
+            return sender.map(LastingAnswers::prefix).orElse("") + question;
+        }
 
         /** The decision that the contract takes the files that match a pattern. */
         public static Lasting including(String pattern, String by, Instant at) {
@@ -76,13 +96,34 @@ public record LastingAnswers(List<Lasting> answers) {
         return name.substring(0, Math.max(0, name.lastIndexOf('/')));
     }
 
-    /** The choices that hold for the file with this name, by the ids of their questions. */
+    /**
+     * The choices that may hold for the file with this name, by the ids of their questions. Its sender may only be known when it is
+     * read, so those of all senders are included under keys of their own: see {@link #forSender}.
+     */
     public Map<String, String> forFile(String name) {
         return answers.stream()
                 .filter(answer -> answer.alias().isEmpty()
                         && !answer.addsPattern()
-                        && answer.folder().equals(folderOf(name)))
-                .collect(Collectors.toMap(Lasting::question, Lasting::choice));
+                        && (answer.sender().isPresent() || answer.folder().equals(folderOf(name))))
+                .collect(Collectors.toMap(Lasting::key, Lasting::choice));
+    }
+
+    /** Of the choices of {@link #forFile}, those of the folder, overruled by those of a sender. */
+    public static Map<String, String> forSender(Map<String, String> choices, Optional<String> sender) {
+        Map<String, String> holding = new HashMap<>(choices);
+        holding.keySet().removeIf(key -> key.startsWith("\n"));
+        sender.map(LastingAnswers::prefix)
+                .ifPresent(prefix -> choices.forEach((key, choice) -> {
+                    if (key.startsWith(prefix)) {
+                        holding.put(key.substring(prefix.length()), choice);
+                    }
+                }));
+        return holding;
+    }
+
+    /** No sender's name has a line break. */
+    private static String prefix(String sender) {
+        return "\n" + sender + "\n";
     }
 
     /** What answers added to the contract. */
@@ -101,10 +142,10 @@ public record LastingAnswers(List<Lasting> answers) {
                 .toList();
     }
 
-    /** With an answer in place of an earlier one for its question and folder. */
+    /** With an answer in place of an earlier one for its question and folder or sender. */
     public LastingAnswers with(Lasting answer) {
-        LastingAnswers others = without(
-                old -> old.question().equals(answer.question()) && old.folder().equals(answer.folder()));
+        LastingAnswers others =
+                without(old -> old.key().equals(answer.key()) && old.folder().equals(answer.folder()));
         return new LastingAnswers(
                 Stream.concat(others.answers.stream(), Stream.of(answer)).toList());
     }

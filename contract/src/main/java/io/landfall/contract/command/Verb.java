@@ -110,6 +110,30 @@ public enum Verb {
             List.of(FILE_ID, FROM, TO, CONTRACT, OLDER_CONTRACTS),
             TERMINAL,
             CHAT),
+    ATTRIBUTE(
+            JOB,
+            SENDER,
+            Message.of("verb.attribute"),
+            List.of(DATASET),
+            List.of(FILE_ID, Argument.SENT_BY),
+            TERMINAL,
+            PAGE),
+    DISMISS(
+            Recipient.BOT,
+            SENDER,
+            Message.of("verb.dismiss"),
+            List.of(DATASET, FILE_ID),
+            List.of(Argument.UNDO),
+            TERMINAL,
+            PAGE),
+    EXCUSE(
+            Recipient.BOT,
+            SENDER,
+            Message.of("verb.excuse"),
+            List.of(DATASET, FROM),
+            List.of(TO, Argument.SENT_BY, Argument.UNDO),
+            TERMINAL,
+            PAGE),
     PAUSE(JOB, ADMIN, Message.of("verb.pause"), List.of(DATASET), List.of(), TERMINAL, CHAT, PAGE),
     RESUME(JOB, ADMIN, Message.of("verb.resume"), List.of(DATASET), List.of(), TERMINAL, CHAT, PAGE),
     FAIL(JOB, SENDER, Message.of("verb.fail"), List.of(DATASET, FILE_ID, REASON), List.of(), TERMINAL, CHAT, PAGE),
@@ -189,6 +213,7 @@ public enum Verb {
     /** The parts that execute commands. */
     public enum Recipient {
         JOB,
+        BOT,
         REPORTS,
         DEPLOYER
     }

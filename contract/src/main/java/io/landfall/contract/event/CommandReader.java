@@ -89,6 +89,7 @@ public final class CommandReader {
     private static String recipient(Verb verb) {
         return switch (verb.recipient()) {
             case JOB -> StageEvent.FLINK_JOB;
+            case BOT -> StageEvent.BOT;
             case REPORTS -> StageEvent.REPORT_JOB;
             case DEPLOYER -> StageEvent.DEPLOYER;
         };

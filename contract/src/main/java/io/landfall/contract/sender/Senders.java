@@ -1,5 +1,6 @@
 package io.landfall.contract.sender;
 
+import io.landfall.contract.message.Message;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +46,13 @@ public record Senders(List<Sender> all, List<String> columns) {
     /** The sender with a name. */
     public Optional<Sender> named(String name) {
         return all.stream().filter(sender -> sender.name().equals(name)).findFirst();
+    }
+
+    /** Why a name can't be used. */
+    public Message unknown(String name) {
+        return all.isEmpty()
+                ? Message.of("sender.none")
+                : Message.of("sender.unknown").with("sender", name).with("senders", names());
     }
 
     /** Whether the rows of a file can show its sender. */

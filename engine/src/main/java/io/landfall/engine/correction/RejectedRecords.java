@@ -40,12 +40,13 @@ public record RejectedRecords(
         DatasetContract contract = contracts.of(entry.file().dataset(), entry.contractSha256());
         Original original = hdfs.original(entry.raw().orElseThrow(), entry.bytes());
         LandedFile file = LocalInspection.again(
-                contract,
-                entry.file().name(),
-                original,
-                entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified()),
-                entry.parameters(),
-                entry.layout());
+                        contract,
+                        entry.file().name(),
+                        original,
+                        entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified()),
+                        entry.parameters(),
+                        entry.layout())
+                .withSender(entry.sender());
         return new RejectedRecords(
                 contract,
                 file,

@@ -2,7 +2,7 @@ package io.landfall.engine.parsing;
 
 import io.landfall.contract.dataset.Column;
 import java.io.IOException;
-import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +25,7 @@ final class NameColumns implements BatchReader {
         for (int i = 0; i < columns.size(); i++) {
             Optional<String> value = columns.get(i).valueIn(nameFor(columns.get(i), context));
             if (value.isPresent()) {
-                values.put(
-                        i,
-                        value.get().getBytes(Charset.forName(context.dialect().charset())));
+                values.put(i, value.get().getBytes(StandardCharsets.UTF_8));
             }
         }
         return values.isEmpty() ? reader : new NameColumns(reader, values);

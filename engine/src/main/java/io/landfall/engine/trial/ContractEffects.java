@@ -132,7 +132,13 @@ public final class ContractEffects {
                 before,
                 file,
                 LocalInspection.again(
-                        before, file.name(), file.original(), file.arrivedAt(), file.parameters(), entry.layout()),
+                                before,
+                                file.name(),
+                                file.original(),
+                                file.arrivedAt(),
+                                file.parameters(),
+                                entry.layout())
+                        .withSender(entry.sender()),
                 common);
         StoredRows next = StoredRows.of(
                 contract,

@@ -5,6 +5,7 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.inspection.LocalInspection;
+import io.landfall.engine.inspection.SenderInRows;
 import io.landfall.engine.layout.Findings;
 import io.landfall.engine.manifest.Corrections;
 import io.landfall.engine.manifest.Inspection;
@@ -151,8 +152,10 @@ public record ContractTrial(
      */
     public record SourceFile(
             String name, Original original, Instant arrivedAt, Map<String, String> parameters, String hdfs) {
-        LandedFile landed(DatasetContract contract, Inspection inspection) {
-            return LocalInspection.landed(contract, name, original, arrivedAt, parameters, inspection);
+        LandedFile landed(DatasetContract contract, Inspection inspection) throws IOException {
+            Optional<String> sender = contract.senders().ofPath(name);
+            return LocalInspection.landed(contract, name, original, arrivedAt, parameters, inspection)
+                    .withSender(sender.isPresent() ? sender : SenderInRows.find(contract, original, inspection));
         }
     }
 }

@@ -223,7 +223,8 @@ public final class RowValidator {
     private Fault fault(SliceBatch batch, int row, int index, String rule) {
         Column column = checks.get(index).column();
         byte[] bytes = fields.of(batch, index, row);
-        String value = shortened(texts.lenient(bytes, 0, bytes.length), MAX_VALUE_CHARS);
+        String value = shortened(
+                new String(bytes, Charset.forName(columns.get(index).dialect().charset())), MAX_VALUE_CHARS);
         Message reason = rule.equals(UniqueKeys.RULE)
                 ? keys.reason(row)
                 : new RejectionMessages(columns.get(index).dialect()).of(column, rule, value);

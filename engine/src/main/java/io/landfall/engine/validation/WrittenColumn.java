@@ -22,7 +22,9 @@ import java.util.stream.Stream;
  * @param spelling for the other values; empty if only what is declared is read
  */
 public record WrittenColumn(Column column, CsvDialect dialect, Optional<Spelling> spelling) {
-    static WrittenColumn of(DatasetContract contract, Column column, CsvDialect file, Optional<Spelling> spelling) {
+    static WrittenColumn of(DatasetContract contract, Column column, CsvDialect dialect, Optional<Spelling> spelling) {
+        // A name may have letters that the charset of the file lacks.
+        CsvDialect file = column.fromName().isPresent() ? dialect.in("UTF-8") : dialect;
         Spelling own = spelling.orElse(Spelling.of(List.of(), List.of()));
         CharsetEncoder encoder = Charset.forName(file.charset()).newEncoder();
         List<String> missing = Stream.of(file.nullWords(), contract.reading().nullWordsOf(column), own.missing())

@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.CsvDialect.Trailer;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.sender.Senders;
 import io.landfall.contract.text.Glob;
 import io.landfall.engine.inspection.ChecksumFile;
 import java.util.List;
@@ -19,6 +20,7 @@ public final class FolderRules {
     private final String contract;
     private final ArrivalRules arrival;
     private final Shape shape;
+    private final Senders senders;
     private final boolean full;
     private final boolean alone;
     private final List<Glob> include;
@@ -59,11 +61,19 @@ public final class FolderRules {
      * @param full whether new files must wait, since the dataset takes all space that its contract allows
      * @param alone whether each file is processed alone, since SQL goes over it
      */
-    FolderRules(String dataset, String contract, ArrivalRules arrival, Shape shape, boolean full, boolean alone) {
+    FolderRules(
+            String dataset,
+            String contract,
+            ArrivalRules arrival,
+            Senders senders,
+            Shape shape,
+            boolean full,
+            boolean alone) {
         this.dataset = dataset;
         this.contract = contract;
         this.arrival = arrival;
         this.shape = shape;
+        this.senders = senders;
         this.full = full;
         this.alone = alone;
         this.include = arrival.include().stream().map(Glob::of).toList();
@@ -76,6 +86,7 @@ public final class FolderRules {
                 contract.dataset(),
                 contract.sha256(),
                 contract.arrival(),
+                contract.senders(),
                 new Shape(contract.format(), csv.charset(), csv.trailer()),
                 full,
                 contract.sql().isPresent());
@@ -166,7 +177,10 @@ public final class FolderRules {
         return name.toLowerCase(Locale.ROOT).endsWith(".zip");
     }
 
-    private static boolean matches(List<Glob> globs, String path) {
-        return globs.stream().anyMatch(glob -> glob.matches(path));
+    /** Patterns hold in the folder of a sender as they do in the dataset's. */
+    private boolean matches(List<Glob> globs, String path) {
+        String within = senders.withinFolder(path);
+        return globs.stream()
+                .anyMatch(glob -> glob.matches(path) || (within.length() < path.length() && glob.matches(within)));
     }
 }

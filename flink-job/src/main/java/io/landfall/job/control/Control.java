@@ -26,6 +26,7 @@ import io.landfall.job.control.corrections.ListRejects;
 import io.landfall.job.control.corrections.OrderedCorrections;
 import io.landfall.job.control.corrections.StopSubstituting;
 import io.landfall.job.control.corrections.SubstituteValues;
+import io.landfall.job.control.files.AttributeFiles;
 import io.landfall.job.control.files.FailFile;
 import io.landfall.job.control.files.LandCollected;
 import io.landfall.job.control.files.PauseDataset;
@@ -104,6 +105,7 @@ final class Control {
                     case ANSWER -> new AnswerQuestion(contracts, hdfs, answers, each, clock);
                     case REOPEN -> new ReopenQuestion(contracts, hdfs, answers, each);
                     case INCLUDE -> new IncludeFiles(contracts, commands, answers, Path.of(settings.inbox()), clock);
+                    case ATTRIBUTE -> new AttributeFiles(contracts, hdfs, each);
                     case PAUSE -> new PauseDataset(contracts, hdfs, clock);
                     case RESUME -> new ResumeDataset(hdfs);
                     case REPLACE -> new ReplaceFile(contracts, hdfs);
@@ -119,7 +121,7 @@ final class Control {
                     case JANITOR ->
                         new CleanUp(new Janitor(hdfs, contracts, settings.eraseAfter(), clock), settings.janitorAge());
                     case WITHDRAW -> new WithdrawFile(contracts, hdfs, clock, settings.eraseAfter());
-                    case REPORT, REDEPLOY, ROLLBACK, RESCALE, SAVEPOINT ->
+                    case DISMISS, EXCUSE, REPORT, REDEPLOY, ROLLBACK, RESCALE, SAVEPOINT ->
                         throw new IllegalStateException(verb + " is for another part");
                 };
                 verbs.put(verb.word(), handler);

@@ -3,6 +3,7 @@ package io.landfall.job.landing;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.KeptCompanion;
@@ -67,7 +68,12 @@ public record Claim(
 
     /** All answers that one of its files is read with. */
     public Map<String, String> answersFor(ClaimedFile file) {
-        Map<String, String> all = new HashMap<>(file.lastingAnswers());
+        return answersFor(file, Optional.empty());
+    }
+
+    /** The same once its sender is known. */
+    public Map<String, String> answersFor(ClaimedFile file, Optional<String> sender) {
+        Map<String, String> all = new HashMap<>(LastingAnswers.forSender(file.lastingAnswers(), sender));
         all.putAll(ownAnswers());
         return all;
     }

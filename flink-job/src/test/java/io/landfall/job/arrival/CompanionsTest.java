@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.ArrivalRules.Checksum;
 import io.landfall.contract.layout.CompanionNames;
+import io.landfall.contract.sender.Senders;
 import io.landfall.generator.PackedBytes;
 import io.landfall.job.arrival.ArrivalNotice.CompanionFile;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
@@ -68,7 +69,8 @@ class CompanionsTest {
         InboxWatch watch = new InboxWatch(
                 inbox,
                 new InboxWatch.Names("/inbox", ".landfall-inbox"),
-                () -> List.of(new FolderRules("runs", "c0ffee", ArrivalRules.of("*"), Shape.PLAIN, full.get(), false)),
+                () -> List.of(new FolderRules(
+                        "runs", "c0ffee", ArrivalRules.of("*"), Senders.NONE, Shape.PLAIN, full.get(), false)),
                 memory,
                 new InboxScan.Patience(Duration.ofSeconds(10), Duration.ofHours(1), clock),
                 clock,

@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ArrivalRules.Checksum;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.CsvDialect.Trailer;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.sender.Senders;
 import io.landfall.job.arrival.FolderRules.Shape;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +50,7 @@ record FolderRulesBuilder(String dataset, ArrivalRules arrival, Shape shape) {
     }
 
     FolderRules folder() {
-        return new FolderRules(dataset, "c0ffee", arrival, shape, false, false);
+        return new FolderRules(dataset, "c0ffee", arrival, Senders.NONE, shape, false, false);
     }
 
     private FolderRulesBuilder with(ArrivalRules other) {

@@ -5,6 +5,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.sender.Senders;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
 import io.landfall.publish.target.LocalParts;
@@ -35,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -335,7 +337,9 @@ public final class PostgresTarget implements Target {
         try (PreparedStatement insert =
                 connection.prepareStatement("INSERT INTO landfall.parameters VALUES (?, ?, ?)")) {
             for (LedgerEntry entry : entries) {
-                for (Map.Entry<String, String> each : entry.parameters().entrySet()) {
+                Map<String, String> parameters = new TreeMap<>(entry.parameters());
+                entry.sender().ifPresent(name -> parameters.put(Senders.PARAMETER, name));
+                for (Map.Entry<String, String> each : parameters.entrySet()) {
                     insert.setObject(1, numbers.get(entry.file().key()));
                     insert.setString(
                             2, StoredText.shortened(StoredText.withoutNul(each.getKey()), TableKey.MAX_KEY_BYTES));

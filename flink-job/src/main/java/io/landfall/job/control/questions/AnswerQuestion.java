@@ -28,11 +28,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code answer}: starts the next generation of the files that wait with a question, with the answer in its claim. */
@@ -59,6 +56,17 @@ public final class AnswerQuestion implements Handler {
 
     /** What a command means. It is kept first, so that it is the same whenever the command is carried out again. */
     private record Plan(List<FileRef> files, String choice, Message label, List<Lasting> lasting) {}
+
+    /** The files that a lasting answer holds for: those of a sender, or else those of a folder. */
+    private record Scope(String folder, Optional<String> sender) {
+        static Scope of(LedgerEntry entry) {
+            return new Scope(
+                    entry.sender().isPresent()
+                            ? ""
+                            : LastingAnswers.folderOf(entry.file().name()),
+                    entry.sender());
+        }
+    }
 
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
@@ -103,26 +111,27 @@ public final class AnswerQuestion implements Handler {
         Optional<Alias> alias = question.alias(choice.value())
                 .map(header -> new Alias(
                         question.subject(), header.replaceAll("(?U)\\s+", " ").strip()));
-        Function<LedgerEntry, String> folder = entry ->
-                alias.isPresent() ? "" : LastingAnswers.folderOf(entry.file().name());
-        Set<String> folders = waiting.stream().map(folder).collect(Collectors.toCollection(TreeSet::new));
+        Function<LedgerEntry, Scope> scope =
+                entry -> alias.isPresent() ? new Scope("", Optional.empty()) : Scope.of(entry);
+        List<Scope> scopes = waiting.stream().map(scope).distinct().toList();
         Message label =
                 Message.of("answer.given").with("question", question.text()).with("choice", choice.label());
         List<LedgerEntry> all =
                 fileId.isPresent() ? answerable(order, hdfs.ledger().waiting(dataset)) : waiting;
         return new Plan(
-                files(all.stream().filter(entry -> folders.contains(folder.apply(entry)))),
+                files(all.stream().filter(entry -> scopes.contains(scope.apply(entry)))),
                 choice.value(),
                 choice.label(),
-                folders.stream()
-                        .map(name -> new Lasting(
+                scopes.stream()
+                        .map(one -> new Lasting(
                                 question.id(),
-                                name,
+                                one.folder(),
                                 choice.value(),
                                 label,
                                 alias,
                                 order.requestedBy(),
-                                clock.instant()))
+                                clock.instant(),
+                                one.sender()))
                         .toList());
     }
 
@@ -175,6 +184,10 @@ public final class AnswerQuestion implements Handler {
                     .map(alias -> Message.of("answer.alias")
                             .with("header", alias.header())
                             .with("column", alias.column()))
+                    .or(() -> plan.lasting()
+                            .get(0)
+                            .sender()
+                            .map(name -> Message.of("sender.lasting").with("sender", name)))
                     .orElse(Message.of("answer.lasting")));
         }
         return Words.first(words);

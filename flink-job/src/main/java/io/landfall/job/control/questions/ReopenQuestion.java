@@ -71,7 +71,8 @@ public final class ReopenQuestion implements Handler {
                 contract,
                 entry.corrections(),
                 plan.othersOf(entry.allAnswers()),
-                plan.othersOf(lasting.forFile(entry.file().name())),
+                plan.othersOf(
+                        LastingAnswers.forSender(lasting.forFile(entry.file().name()), entry.sender())),
                 false);
         ClaimEach.Claimed claimed =
                 each.claim(dataset, plan.files(), file -> reprocess.claimAfter(file, order.id(), terms));

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param inspection what it is made of, if that was found out on the way
  * @param failure why it can't be processed, if that is known already
  * @param companions what an earlier generation kept
+ * @param sender whose it is, once that is known
  */
 public record CopiedFile(
         ClaimedFile claimed,
@@ -25,7 +26,19 @@ public record CopiedFile(
         Optional<String> md5,
         Optional<Inspection> inspection,
         Optional<Failure> failure,
-        List<KeptCompanion> companions) {
+        List<KeptCompanion> companions,
+        Optional<String> sender) {
+
+    CopiedFile(
+            ClaimedFile claimed,
+            String sha256,
+            Optional<String> md5,
+            Optional<Inspection> inspection,
+            Optional<Failure> failure,
+            List<KeptCompanion> companions) {
+        this(claimed, sha256, md5, inspection, failure, companions, Optional.empty());
+    }
+
     public static CopiedFile failed(ClaimedFile claimed, String sha256, Failure failure) {
         return new CopiedFile(claimed, sha256, Optional.empty(), Optional.empty(), Optional.of(failure), List.of());
     }
@@ -53,5 +66,17 @@ public record CopiedFile(
     /** Whether it can't be processed, whatever someone answers. */
     public boolean isRefused() {
         return failure.filter(known -> known.question().isEmpty()).isPresent();
+    }
+
+    public CopiedFile from(Optional<String> name) {
+        return new CopiedFile(claimed, sha256, md5, inspection, failure, companions, name);
+    }
+
+    public CopiedFile inspected(Inspection found) {
+        return new CopiedFile(claimed, sha256, md5, Optional.of(found), Optional.empty(), companions, sender);
+    }
+
+    CopiedFile failing(Failure why) {
+        return new CopiedFile(claimed, sha256, md5, Optional.empty(), Optional.of(why), companions, sender);
     }
 }

@@ -8,10 +8,8 @@ import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.inspection.RowDigest;
 import io.landfall.engine.inspection.ScanInPassing;
-import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
@@ -177,7 +175,7 @@ public final class CopyFiles {
     private List<SmallFile> readAll(Claim claim, DatasetContract contract) throws IOException {
         List<Future<SmallFile>> reading = new ArrayList<>();
         for (ClaimedFile file : claim.files()) {
-            reading.add(readers.submit(() -> read(file, contract)));
+            reading.add(readers.submit(() -> read(claim, file, contract)));
         }
         List<SmallFile> read = new ArrayList<>();
         try {
@@ -195,7 +193,7 @@ public final class CopyFiles {
         }
     }
 
-    private SmallFile read(ClaimedFile file, DatasetContract contract) throws IOException {
+    private SmallFile read(Claim claim, ClaimedFile file, DatasetContract contract) throws IOException {
         byte[] nothing = new byte[0];
         Optional<byte[]> content;
         try {
@@ -206,7 +204,7 @@ public final class CopyFiles {
         if (content.isEmpty()) {
             return new SmallFile(CopiedFile.refused(file, "changed", CHANGED), nothing);
         }
-        return new SmallFile(inspected(file, contract, content.get()), content.get());
+        return new SmallFile(inspected(claim, file, contract, content.get()), content.get());
     }
 
     private static Input input(ClaimedFile file) {
@@ -227,19 +225,18 @@ public final class CopyFiles {
         return same ? Optional.of(content) : Optional.empty();
     }
 
-    private CopiedFile inspected(ClaimedFile file, DatasetContract contract, byte[] content) throws IOException {
+    private CopiedFile inspected(Claim claim, ClaimedFile file, DatasetContract contract, byte[] content)
+            throws IOException {
         String sha256 = Hashes.sha256(content);
 
-        try {
-            Original original = new BytesOriginal(content);
-            Inspection inspection = RowDigest.added(
-                    new InspectContent(contract, rangeBytes, file.lastingAnswers()).inspect(original),
-                    contract,
-                    original);
-            return new CopiedFile(file, sha256, Optional.empty(), Optional.of(inspection), Optional.empty(), List.of());
-        } catch (UnreadableFileException e) {
-            return CopiedFile.failed(file, sha256, e.failure("landing"));
-        }
+        Original original = new BytesOriginal(content);
+        CopiedFile read = new FindSender(claim, contract, rangeBytes)
+                .read(
+                        new CopiedFile(file, sha256, Optional.empty(), Optional.empty(), Optional.empty(), List.of()),
+                        original);
+        return read.inspection().isPresent()
+                ? read.inspected(RowDigest.added(read.inspection().get(), contract, original))
+                : read;
     }
 
     /** The copy that an earlier generation left. */
@@ -266,8 +263,14 @@ public final class CopyFiles {
         String known = earlier.get().sha256();
         try {
             String sha256 = known.isEmpty() ? sha256(raw.get(), file.bytes()) : known;
-            CopiedFile copied =
-                    new CopiedFile(file, sha256, Optional.empty(), Optional.empty(), Optional.empty(), companions);
+            CopiedFile copied = new CopiedFile(
+                    file,
+                    sha256,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    companions,
+                    earlier.get().sender());
             return new RawCopies(
                     List.of(copied), raw, kept -> Map.of(file.file().key(), raw.get()));
         } catch (IOException e) {

@@ -9,6 +9,7 @@ import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.sender.Senders;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.inspection.RowDigest;
@@ -17,14 +18,15 @@ import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.Claim;
-import io.landfall.job.landing.ClaimedFile;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.copy.CopiedFile;
+import io.landfall.job.landing.copy.FindSender;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** Decides whether a copied file goes on, waits for an answer, or is refused, and keeps its companions. */
@@ -49,8 +51,9 @@ final class ExamineFile {
      * @param raw its copy, unless it was inspected in memory
      * @throws IOException if HDFS fails
      */
-    ExaminedFile examine(Claim claim, DatasetContract contract, CopiedFile copied, Optional<RawCopy> raw)
+    ExaminedFile examine(Claim claim, DatasetContract contract, CopiedFile file, Optional<RawCopy> raw)
             throws IOException {
+        CopiedFile copied = file;
         List<KeptCompanion> came = new ArrayList<>(copied.companions());
         if (copied.isRefused()) {
             return ExaminedFile.stopped(copied, copied.failure(), came);
@@ -63,12 +66,13 @@ final class ExamineFile {
                 checkChecksum(copied, contract);
             }
             came.addAll(companions.fromInbox(copied.claimed(), folder));
+            if (raw.isPresent()) {
+                copied = inspect(claim, contract, copied, raw.get());
+            }
             if (copied.failure().isPresent()) {
                 return ExaminedFile.stopped(copied, copied.failure(), came);
             }
-            Inspection inspection = copied.inspection().isPresent()
-                    ? copied.inspection().get()
-                    : inspect(claim, contract, raw.orElseThrow());
+            Inspection inspection = copied.inspection().orElseThrow();
             checkRows(inspection, contract);
             if (raw.isPresent() && !claim.keepsLayout()) {
                 inspection = RowDigest.added(
@@ -109,11 +113,17 @@ final class ExamineFile {
         return ExaminedFile.stopped(copied, Optional.of(failure), came);
     }
 
-    private Inspection inspect(Claim claim, DatasetContract contract, RawCopy raw) throws IOException {
-        ClaimedFile file = claim.files().get(0);
-        InspectContent content = new InspectContent(contract, rangeBytes, claim.answersFor(file));
-        Original original = hdfs.original(raw, file.bytes());
-        return claim.keepsLayout() ? earlier.again(claim, content, original) : content.inspect(original);
+    /** A generation that keeps its layout also keeps its sender, unless its claim names another one or, by an empty name, none. */
+    private CopiedFile inspect(Claim claim, DatasetContract contract, CopiedFile file, RawCopy raw) throws IOException {
+        Original original = hdfs.original(raw, file.claimed().bytes());
+        if (!claim.keepsLayout()) {
+            return new FindSender(claim, contract, rangeBytes).read(file, original);
+        }
+        Map<String, String> answers = claim.answersFor(file.claimed());
+        return file.inspected(earlier.again(claim, new InspectContent(contract, rangeBytes, answers), original))
+                .from(Optional.ofNullable(answers.get(Senders.QUESTION))
+                        .or(file::sender)
+                        .filter(name -> !name.isEmpty()));
     }
 
     private static void checkRows(Inspection inspection, DatasetContract contract) throws UnreadableFileException {

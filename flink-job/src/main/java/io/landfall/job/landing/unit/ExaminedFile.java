@@ -62,6 +62,7 @@ record ExaminedFile(
                         found.notes(),
                         companions.companions(),
                         companions.parameters())
-                .withLayoutOf(found);
+                .withLayoutOf(found)
+                .withSender(copied.sender());
     }
 }

@@ -228,10 +228,16 @@ public final class LandUnit {
         for (ExaminedFile file : files) {
             Optional<FileRef> holder =
                     Optional.ofNullable(repeated.get(file.copied().file()));
-            landed.add(file.landed(
+            LandedFile one = file.landed(
                     Optional.ofNullable(
                             raw.get(holder.orElse(file.copied().file()).key())),
-                    holder));
+                    holder);
+            // A file that was never read still has a folder and a name.
+            landed.add(
+                    one.goesOn() || one.sender().isPresent()
+                            ? one
+                            : one.withSender(
+                                    contract.senders().ofPath(one.file().name())));
         }
         return landed;
     }

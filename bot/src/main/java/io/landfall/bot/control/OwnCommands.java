@@ -1,0 +1,73 @@
+package io.landfall.bot.control;
+
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.event.EventReaction;
+import io.landfall.bot.outgoing.OutgoingEvents;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Verb;
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.event.EventType;
+import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.message.Message;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Optional;
+
+/** Executes the commands whose recipient is the bot, wherever they were given, and publishes their results. */
+public final class OwnCommands implements EventReaction {
+
+    private final Map<Verb, Handler> handlers;
+    private final OutgoingEvents events;
+    private final Runnable onChange;
+    private final Clock clock;
+
+    /** Executes one verb. */
+    public interface Handler {
+        /** Executes a request whose arguments are valid. */
+        Result execute(Transaction transaction, Request request);
+    }
+
+    /** What came of a command. */
+    public record Result(Outcome outcome, Message message) {}
+
+    /** Calls {@code onChange} after each command. */
+    public OwnCommands(Map<Verb, Handler> handlers, OutgoingEvents events, Runnable onChange, Clock clock) {
+        this.handlers = Map.copyOf(handlers);
+        this.events = events;
+        this.onChange = onChange;
+        this.clock = clock;
+    }
+
+    @Override
+    public void react(Transaction transaction, StageEvent event) {
+        if (!(event.data() instanceof Command command)) {
+            return;
+        }
+        Optional<Verb> verb = Verb.of(command.verb());
+        Optional<Handler> handler = verb.map(handlers::get);
+        if (handler.isEmpty()) {
+            return;
+        }
+        Request request = new Request(verb.orElseThrow(), command.arguments());
+        Result result = request.problem()
+                .map(problem -> new Result(Outcome.REFUSED, problem))
+                .orElseGet(() -> handler.get().execute(transaction, request));
+        events.publish(
+                transaction,
+                new StageEvent(
+                        event.id() + "-result",
+                        event.key(),
+                        StageEvent.BOT,
+                        clock.instant(),
+                        EventType.COMMAND_RESULT.sequence(),
+                        new EventData.CommandResult(
+                                event.id(),
+                                result.outcome(),
+                                result.message(),
+                                Optional.of(command.verb()),
+                                Optional.empty())));
+        transaction.afterCommit(onChange);
+    }
+}

@@ -1,0 +1,100 @@
+package io.landfall.bot.file;
+
+import io.landfall.bot.control.OwnCommands;
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.dataset.Datasets;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The files that need a person, and {@code dismiss}, which takes one off that list until its state changes. */
+public final class Attention implements OwnCommands.Handler {
+
+    private final Datasets datasets;
+
+    /** Takes titles from these datasets. */
+    public Attention(Datasets datasets) {
+        this.datasets = datasets;
+    }
+
+    /** The newest files of a dataset that need attention. */
+    public List<FileView> newest(Transaction transaction, String dataset, int most) {
+        return views(new FileStates().newest(transaction, FileGroup.ATTENTION, dataset, 0, most));
+    }
+
+    /** How many files of a dataset need attention. */
+    public int count(Transaction transaction, String dataset) {
+        return transaction
+                .first("select in_attention from file_count where dataset = ?", row -> row.getInt(1), dataset)
+                .orElse(0);
+    }
+
+    /** The newest stored files of a dataset whose sender is not known, unless they were dismissed. */
+    public List<FileView> withoutSender(Transaction transaction, String dataset, int most) {
+        return views(transaction.query(
+                "select body from landed_file where dataset = ? and in_stored and sender is null and dismissed_in is distinct from stage order by seq desc limit ?",
+                FileStates::read,
+                dataset,
+                most));
+    }
+
+    /** How many files wait for an answer and were not dismissed. */
+    static long asking(Transaction transaction) {
+        return transaction
+                .first(
+                        "select count(*) from landed_file where stage = 'ASKING' and dismissed_in is distinct from stage",
+                        row -> row.getLong(1))
+                .orElseThrow();
+    }
+
+    private List<FileView> views(List<FileState> states) {
+        return states.stream().map(state -> FileView.of(state, datasets)).toList();
+    }
+
+    /** For those of some files that need attention or were dismissed, whether they were dismissed; by their keys. */
+    static Map<String, Boolean> dismissals(Transaction transaction, List<FileRef> files) {
+        Object keys = files.stream().map(FileRef::key).toArray(String[]::new);
+        return transaction
+                .query(
+                        "select file_key, not in_attention from landed_file where file_key = any(?) and newest and (in_attention or dismissed_in = stage)",
+                        row -> Map.entry(row.getString(1), row.getBoolean(2)),
+                        keys)
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public OwnCommands.Result execute(Transaction transaction, Request request) {
+        String dataset = request.get(Argument.DATASET);
+        String fileId = request.get(Argument.FILE_ID);
+        boolean undoes = request.find(Argument.UNDO).orElse(false);
+        Optional<FileRef> file = transaction
+                .first(
+                        "update landed_file set dismissed_in = case when not ? then stage end where dataset = ? and file_id = ? and newest returning body",
+                        FileStates::read,
+                        undoes,
+                        dataset,
+                        fileId)
+                .map(FileState::file);
+        if (file.isEmpty()) {
+            return new OwnCommands.Result(
+                    Outcome.REFUSED,
+                    Message.of("reprocess.unknown-file")
+                            .with("dataset", dataset)
+                            .with("fileId", fileId));
+        }
+        FileStates.list(transaction, file.get());
+        return new OwnCommands.Result(
+                Outcome.DONE,
+                undoes
+                        ? Message.of("sender.undismissed")
+                                .with("file", file.get().name())
+                        : Message.of("sender.dismissed").with("file", file.get().name()));
+    }
+}

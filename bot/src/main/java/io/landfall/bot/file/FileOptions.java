@@ -1,0 +1,14 @@
+package io.landfall.bot.file;
+
+import io.landfall.contract.event.EventData;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a person can choose on the page of a file.
+ *
+ * @param dismissed empty unless it needs attention or was dismissed
+ * @param senders those of its dataset
+ * @param datasets where it can be moved, if it is in none
+ */
+public record FileOptions(Optional<Boolean> dismissed, List<String> senders, List<EventData.Dataset> datasets) {}

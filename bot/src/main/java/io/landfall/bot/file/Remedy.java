@@ -1,0 +1,97 @@
+package io.landfall.bot.file;
+
+import io.landfall.bot.text.Texts;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
+import java.util.List;
+
+/** An action that ends the need for attention of a file. */
+public enum Remedy {
+    ANSWER(Way.LINK, "/files/{key}", true),
+    CORRECT_ROWS(Way.LINK, "/rejects/{dataset}/{id}", true),
+    REVIEW_PROPOSAL(Way.LINK, "/datasets/{dataset}", true),
+    CHOOSE_DATASET(Way.LINK, "/files/{key}", true),
+    OTHER_PROPOSALS(Way.LINK, "/datasets", false),
+    EDIT_CONTRACT(Way.LINK, "/datasets/{dataset}/edit", false),
+    FREE_SPACE(Way.LINK, "/?show=stored&dataset={dataset}", false),
+    INCLUDE(Way.COMMAND, "/files/{key}/include", true),
+    CONFIRM(Way.COMMAND, "/files/{key}/confirm", true),
+    REPROCESS(Way.COMMAND, "/files/{key}/reprocess", true),
+    WITHDRAW(Way.COMMAND, "/files/{key}/withdraw", true),
+    SEND_INSTEAD(Way.UPLOAD, "/files/{key}/instead", false),
+    SEND_BESIDE(Way.UPLOAD, "/files/{key}/beside", false);
+
+    private final Way way;
+    private final String address;
+    private final boolean isOnFilePage;
+
+    Remedy(Way way, String address, boolean isOnFilePage) {
+        this.way = way;
+        this.address = address;
+        this.isOnFilePage = isOnFilePage;
+    }
+
+    /** What a click does. */
+    public enum Way {
+        LINK,
+        COMMAND,
+        UPLOAD
+    }
+
+    /** Those of a file, the likeliest first. */
+    public static List<Remedy> of(FileView file) {
+        boolean hasRejects = file.rows().quarantined() > 0;
+        List<Remedy> all = switch (file.state()) {
+            case "asking" -> List.of(ANSWER);
+            case "proposed" -> List.of(REVIEW_PROPOSAL);
+            case "waiting" -> ofWaiting(file.message());
+            case "partly" -> List.of(CORRECT_ROWS);
+            case "unusual" -> hasRejects ? List.of(CONFIRM, CORRECT_ROWS, WITHDRAW) : List.of(CONFIRM, WITHDRAW);
+            case "empty" ->
+                hasRejects ? List.of(CORRECT_ROWS, EDIT_CONTRACT, WITHDRAW) : List.of(SEND_INSTEAD, WITHDRAW);
+            case "failed" ->
+                file.file().dataset().equals(Layout.NO_DATASET)
+                        ? List.of(SEND_INSTEAD)
+                        : List.of(SEND_INSTEAD, EDIT_CONTRACT, REPROCESS);
+            default -> List.of();
+        };
+        return all.stream()
+                .filter(remedy -> remedy.way != Way.UPLOAD || !file.file().wasCollected())
+                .toList();
+    }
+
+    private static List<Remedy> ofWaiting(Message reason) {
+        if (FileCommandButton.canInclude(reason)) {
+            return List.of(INCLUDE);
+        }
+        return switch (reason.code()) {
+            case "wait.companions", "wait.data-file" -> List.of(SEND_BESIDE);
+            case "wait.folder", "wait.same-columns" -> List.of(CHOOSE_DATASET);
+            case "wait.too-long-to-propose", "wait.other-place" -> List.of(CHOOSE_DATASET, SEND_INSTEAD);
+            case "wait.many-proposals" -> List.of(OTHER_PROPOSALS);
+            case "wait.space" -> List.of(FREE_SPACE);
+            default -> List.of(SEND_INSTEAD);
+        };
+    }
+
+    public Way way() {
+        return way;
+    }
+
+    /** Whether the page of a file offers it in a section of its own. */
+    public boolean isOnFilePage() {
+        return isOnFilePage;
+    }
+
+    /** Where it leads for a file. */
+    public String address(FileView file) {
+        return address.replace("{key}", file.file().key())
+                .replace("{dataset}", file.file().dataset())
+                .replace("{id}", file.file().fileId());
+    }
+
+    /** The text of its button. */
+    public String label(Texts texts) {
+        return texts.get("overview.remedy." + name());
+    }
+}

@@ -1,0 +1,57 @@
+package io.landfall.bot.schedule;
+
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.outgoing.OutgoingEvents;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Verb;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.event.EventType;
+import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.layout.FileRef;
+import java.time.Instant;
+
+/** Has the stored files of a dataset attributed when its contract names other senders. */
+final class NewSenders {
+
+    /** Each file gets a new generation. With more files than these, a person decides when. */
+    private static final int MAX_FILES = 1_000;
+
+    private final OutgoingEvents events;
+    private final Moments moments;
+
+    NewSenders(OutgoingEvents events, Moments moments) {
+        this.events = events;
+        this.moments = moments;
+    }
+
+    /** Waits while files are processed, since those can't get another generation. */
+    void look(Transaction transaction, DatasetContract contract, Instant now) {
+        String dataset = contract.dataset();
+        if (contract.senders().all().isEmpty()) {
+            return;
+        }
+        String prefix = "senders:" + dataset + ":";
+        String name = prefix + FileRef.idOf(dataset, contract.senders().all().toString());
+        if (moments.find(transaction, name).isPresent()
+                || transaction.exists("select 1 from file_count where dataset = ? and in_working > 0", dataset)) {
+            return;
+        }
+        moments.names(transaction, prefix).forEach(old -> moments.remove(transaction, old));
+        moments.keep(transaction, name, now);
+        if (transaction.exists(
+                "select 1 from file_count where dataset = ? and in_stored between 1 and ?", dataset, MAX_FILES)) {
+            Request request = Verb.ATTRIBUTE.with(Argument.DATASET, dataset);
+            events.publish(
+                    transaction,
+                    new StageEvent(
+                            "senders-" + FileRef.idOf(name, now.toString()),
+                            dataset,
+                            StageEvent.BOT,
+                            now,
+                            EventType.COMMAND.sequence(),
+                            new Command(request.verb().word(), request.arguments(), "schedule")));
+        }
+    }
+}

@@ -1,0 +1,196 @@
+package io.landfall.bot.totals;
+
+import io.landfall.bot.database.Transaction;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.PublishRules;
+import io.landfall.contract.schedule.DeliveryRules;
+import io.landfall.contract.sender.Senders;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Adds up the rows that are published in PostgreSQL, so that the totals are those of every other reader. If a dataset's rows
+ * are not all there, it counts them by the events of its files.
+ */
+final class TotalsQuery {
+
+    /** A file is a delivery for each period that has at least a fifth of the rows of its largest one. */
+    private static final String PUBLISHED = """
+        select coalesce(sender.value, ''), period, sum(n), coalesce(sum(total), 0), bool_or(n * 5 >= most)
+        from (select *, max(n) filter (where period is not null) over (partition by _file) as most
+              from (select _file, %s as period, count(*) as n, sum(%s) as total
+                    from landfall.%s r join landfall.files f using (_file) group by 1, 2) parts) shares
+        left join landfall.parameters sender on sender._file = shares._file and sender.name = ?
+        group by 1, 2
+        """;
+
+    private static final String COUNTED = """
+        select coalesce(sender, ''), %s, sum(rows_stored), 0, true
+        from (select distinct on (file_id) sender, coalesce(arrived_at, finished_at) as arrived_at, rows_stored, stage
+              from landed_file where dataset = ? and stage in ('SEALED', 'WITHDRAWN')
+              order by file_id, length(file_key) desc, file_key desc) f
+        where stage = 'SEALED' and rows_stored > 0 group by 1, 2
+        """;
+
+    /** A column that has had several types has a column of the table for each. */
+    private static final String COLUMNS = """
+        select 'r.' || quote_ident(attname), format_type(atttypid, null) from pg_attribute
+        left join landfall._columns on table_name = ? and name = attname::text collate "default"
+        where attrelid = to_regclass('landfall.' || quote_ident(?)) and attnum > 0 and not attisdropped
+          and coalesce(full_name, attname::text collate "default") = ?
+        """;
+
+    private static final Set<String> NUMBERS = Set.of("bigint", "integer", "numeric", "double precision");
+
+    private final DatasetContract contract;
+    private final DeliveryRules rules;
+    private final Optional<String> total;
+
+    TotalsQuery(DatasetContract contract, Optional<String> total) {
+        this.contract = contract;
+        this.rules = contract.arrival().deliveries().orElse(DeliveryRules.MONTHLY);
+        this.total = total;
+    }
+
+    /** Whether the contract has all rows published. */
+    boolean isPublished() {
+        PublishRules publish = contract.arrival().publish();
+        return publish.database() && publish.last().isEmpty() && publish.every() == 1;
+    }
+
+    /** Changes whenever the totals may have changed. */
+    record Version(String files, Instant newestSeal) {}
+
+    Version publishedVersion(Transaction rows) {
+        return version(
+                rows,
+                "select concat_ws(' ', count(*) filter (where status = 'sealed'), sum(_file), sum(generation)), max(sealed_at) from landfall.files where dataset = ?");
+    }
+
+    Version countedVersion(Transaction bot) {
+        return version(
+                bot,
+                "select concat_ws(' ', count(*), sum(seq)), max(finished_at) from landed_file where dataset = ? and stage = 'SEALED'");
+    }
+
+    private Version version(Transaction transaction, String sql) {
+        return transaction
+                .first(
+                        sql,
+                        row -> new Version(
+                                row.getString(1),
+                                Transaction.instant(row, "max").orElse(Instant.EPOCH)),
+                        contract.dataset())
+                .orElseThrow();
+    }
+
+    SenderTotals counted(Transaction bot, Version version) {
+        return new SenderTotals(
+                cells(bot, COUNTED.formatted(periodOfArrival()), contract.dataset()),
+                false,
+                false,
+                version.newestSeal());
+    }
+
+    SenderTotals published(Transaction rows, Version version) {
+        String name = contract.dataset().replace('-', '_');
+        Optional<String> table = rows.first(
+                "select name from landfall.tables where dataset = ? and coalesce(full_name, name) in (?, ?) order by length(coalesce(full_name, name))",
+                row -> row.getString(1),
+                contract.dataset(),
+                name,
+                name + "_rows");
+        if (table.isEmpty()) {
+            return new SenderTotals(
+                    Map.of(), contract.overview().time().isPresent(), total.isPresent(), version.newestSeal());
+        }
+        Optional<String> time = contract.overview()
+                .time()
+                .flatMap(column -> values(rows, table.get(), column, type -> asLocalTime(column, type)));
+        Optional<String> number = total.flatMap(
+                column -> values(rows, table.get(), column, type -> NUMBERS.contains(type) ? "::numeric" : ""));
+        String sql = PUBLISHED.formatted(
+                time.map(this::period).orElse(periodOfArrival()),
+                number.orElse("0"),
+                '"' + table.get().replace("\"", "\"\"") + '"');
+        return new SenderTotals(
+                cells(rows, sql, Senders.PARAMETER), time.isPresent(), number.isPresent(), version.newestSeal());
+    }
+
+    /**
+     * The expression for a column's values.
+     *
+     * @param conversion what follows a value of a type; empty if that type is of no use
+     */
+    private static Optional<String> values(
+            Transaction rows, String table, String column, UnaryOperator<String> conversion) {
+        List<String> stored = rows
+                .query(
+                        COLUMNS,
+                        row -> Map.entry(row.getString(1), conversion.apply(row.getString(2))),
+                        table,
+                        table,
+                        column)
+                .stream()
+                .filter(each -> !each.getValue().isEmpty())
+                .map(each -> each.getKey() + each.getValue())
+                .toList();
+        return stored.isEmpty() ? Optional.empty() : Optional.of("coalesce(" + String.join(", ", stored) + ")");
+    }
+
+    private String asLocalTime(String column, String type) {
+        if (!type.equals("timestamp with time zone")) {
+            return type.equals("date") || type.startsWith("timestamp") ? "::timestamp" : "";
+        }
+        int index = contract.indexOf(column);
+        return inZone(
+                index >= 0
+                                && contract.columns().get(index).type() instanceof ColumnType.Timestamp declared
+                                && !declared.zone().isEmpty()
+                        ? ZoneId.of(declared.zone())
+                        : rules.zone());
+    }
+
+    /** PostgreSQL reads an offset in the name of a zone with the opposite sign. */
+    private static String inZone(ZoneId zone) {
+        return zone.normalized() instanceof ZoneOffset offset
+                ? " at time zone interval '" + offset.getTotalSeconds() + " seconds'"
+                : " at time zone '" + zone.getId() + "'";
+    }
+
+    /** A file belongs to the period whose deadline is the next one. */
+    private String periodOfArrival() {
+        return period("(f.arrived_at" + inZone(rules.zone()) + " - interval '1 microsecond' - make_interval(days => "
+                + (rules.latency() - 1) + ", secs => " + rules.by().toSecondOfDay() + "))");
+    }
+
+    private String period(String time) {
+        return "case when isfinite(%1$s) then date_trunc('%2$s', %1$s)::date end"
+                .formatted(time, rules.every().name());
+    }
+
+    private static Map<SenderTotals.Key, SenderTotals.Sum> cells(Transaction transaction, String sql, String argument) {
+        return transaction
+                .query(
+                        sql,
+                        row -> Map.entry(
+                                new SenderTotals.Key(
+                                        row.getString(1),
+                                        Objects.requireNonNullElse(
+                                                row.getObject(2, LocalDate.class), SenderTotals.UNDATED)),
+                                new SenderTotals.Sum(row.getLong(3), row.getBigDecimal(4), row.getBoolean(5))),
+                        argument)
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+}

@@ -1,0 +1,172 @@
+package io.landfall.bot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.chat.Browser;
+import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The overview and the list of what needs attention, in a real browser. */
+class OverviewInTheBrowserTest {
+
+    private static final FileRef ASKING = TestEvents.file("may.csv");
+    private static final FileRef FAILED = TestEvents.file("south/broken.csv");
+    private static final FileRef LEFT_OUT = TestEvents.file("june.txt");
+
+    private static Browser browser;
+
+    @TempDir
+    private Path folder;
+
+    private Offices offices;
+
+    @BeforeAll
+    static void startsTheBrowser(@TempDir Path profile) {
+        browser = Browser.start(profile, false);
+    }
+
+    @AfterAll
+    static void closesTheBrowser() {
+        if (browser != null) {
+            browser.close();
+        }
+    }
+
+    @BeforeEach
+    void showsTwoMonths() throws Exception {
+        offices = new Offices(folder, Offices.CONTRACT);
+        offices.store("north 1.csv", "North", "2026-01-10", 310, 41_000.25);
+        offices.store("north 2.csv", "North", "2026-02-10", 282, 39_500.5);
+        offices.store("south 1.csv", "Юг", "2026-01-10", 121, 52_100);
+        offices.store("unsigned.csv", "", "2026-02-10", 12, 990);
+        offices.lone.take(List.of(
+                TestEvents.asks(ASKING),
+                TestEvents.failed(FAILED, "the column Amount is missing"),
+                TestEvents.waiting(LEFT_OUT, 0, "a name that matches *.csv")));
+        offices.look();
+        browser.size(1366, 1000);
+        open("/");
+        browser.driver().manage().deleteAllCookies();
+    }
+
+    @AfterEach
+    void ends() {
+        offices.close();
+    }
+
+    private void open(String path) {
+        browser.driver().get(offices.address(path));
+    }
+
+    private void choose(String css) throws IOException {
+        browser.all(css)
+                .get(0)
+                .sendKeys(Files.writeString(folder.resolve("new.csv"), "day\n").toString());
+        browser.await("#notice:not(.bad)", "Sent");
+    }
+
+    private Map<String, String> sent(String verb) {
+        browser.await("#notice", verb + " done");
+        return offices.commands().get(offices.commands().size() - 1).arguments();
+    }
+
+    @Test
+    void endsWhatTheOverviewLists() throws Exception {
+        open(Offices.PAGE);
+        browser.await("#delivered", "1 of 3");
+        browser.await("#needs .late button", "Stop waiting").click();
+        browser.await("#by-sender button", "Expect again").click();
+        browser.await("#needs .late", Offices.EAST + ": no file for January 2026");
+        choose("#needs .late [type=file]");
+        assertThat(folder.resolve("inbox/climate-daily/east/new.csv")).exists();
+
+        browser.await("#needs .unknown option", "Юг").click();
+        browser.await("#needs .unknown button", "Set the sender").click();
+        assertThat(sent("attribute"))
+                .containsEntry("sender", "Юг")
+                .containsEntry("fileId", TestEvents.file("unsigned.csv").fileId());
+
+        offices.store("south 2.csv", "Юг", "2026-02-10", 1, 1);
+        offices.look();
+        browser.await("#delivered", "2 of 3");
+    }
+
+    @Test
+    void answersIncludesReplacesAndDismissesFromTheList() throws Exception {
+        open("/?show=attention");
+        browser.await("tr.waiting button", "Take all").click();
+        assertThat(sent("include")).containsEntry("name", "june.txt");
+        choose("tr.failed [type=file]");
+        assertThat(folder.resolve("inbox/climate-daily/south/broken.csv")).hasContent("day");
+
+        browser.await("tr.failed button", "Dismiss").click();
+        browser.await(".groups [aria-current=page] b", "2");
+        open("/");
+        browser.await("tr.failed button", "Needs attention again").click();
+        browser.await("tr.failed button", "Dismiss");
+
+        browser.await("tr.asking a", "Answer").click();
+        browser.await(".choice button.main").click();
+        assertThat(sent("answer")).containsEntry("fileId", ASKING.fileId()).doesNotContainEntry("lasting", "true");
+        open("/questions");
+        browser.await(".choice button:not(.main, .danger)").click();
+        assertThat(sent("answer")).containsEntry("lasting", "true");
+        open("/files/" + LEFT_OUT.key());
+        browser.await("[data-post$=include]").click();
+        assertThat(sent("include")).containsEntry("name", "june.txt");
+    }
+
+    @Test
+    void uploadsForAChosenSenderAndMovesAStrayFile() throws Exception {
+        browser.await("#dataset [value=climate-daily]").click();
+        browser.await("#senders-of-climate-daily option", "Юг").click();
+        choose("#chosen");
+        assertThat(folder.resolve("inbox/climate-daily/south/new.csv")).exists();
+
+        FileRef stray = new FileRef(Layout.NO_DATASET, FileRef.idOf(Layout.NO_DATASET, "x.csv"), 1, "x.csv");
+        offices.lone.take(List.of(TestEvents.waiting(stray, 0, "a contract")));
+        open("/files/" + stray.key());
+        browser.await("#move [value=climate-daily]").click();
+        browser.await("#move button").click();
+        browser.await("#drop");
+        assertThat(offices.commands())
+                .contains(new Command("join", Map.of("dataset", Offices.DATASET, "name", "x.csv"), "web"));
+    }
+
+    @Test
+    @Tag("long")
+    void fitsEveryScreenInBothLanguages() throws Exception {
+        List<String> problems = new ArrayList<>();
+        for (String language : List.of("en", "ru")) {
+            browser.await(".languages [lang=" + language + "]").click();
+            browser.await("html[lang=" + language + "] #drop");
+            for (Map.Entry<String, String> page : Map.of(
+                            "overview",
+                            Offices.PAGE,
+                            "attention",
+                            "/?dataset=climate-daily",
+                            "remedies",
+                            "/files/" + FAILED.key())
+                    .entrySet()) {
+                open(page.getValue());
+                browser.await(".remedies");
+                problems.addAll(PageFit.problems(browser, page.getKey() + "-" + language));
+            }
+        }
+        assertThat(problems).isEmpty();
+    }
+}

@@ -1,0 +1,183 @@
+package io.landfall.bot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.layout.FileRef;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class OverviewTest {
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void addsUpExactlyByTheDatesOfRowsAndTakesAStrayRowForNoDelivery() throws Exception {
+        try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
+            offices.store("a.csv", "North", "2025-10-31", 30, 0.1);
+            offices.store("b.csv", "North", "2025-12-01", 3, 1000.01);
+            offices.store("c.csv", "Юг", "2025-10-01", 10, 7);
+            offices.sql("insert into landfall.climate_daily values ('2025-12-24', 5, 3, 11), (null, 2, 3, 12)");
+
+            assertThat(offices.overview())
+                    .contains(
+                            "Delivered for February 2026 0 of 3",
+                            "all periods 3,080.03 45 rows",
+                            "North : no file for November 2025 Upload",
+                            "Юг : no file for December 2025, November 2025 Upload",
+                            "North expected 3,000.03 3 rows missing 3.00 30 rows 3,003.03 33 rows",
+                            "Юг expected 5.00 1 row missing missing 70.00 10 rows 2.00 1 row 77.00 12 rows",
+                            "&lt;b&gt;East&lt;/b&gt; &amp; Co");
+            offices.look();
+            assertThat(offices.commands())
+                    .containsExactly(new Command("attribute", Map.of("dataset", Offices.DATASET), "schedule"));
+        }
+    }
+
+    @Test
+    void raisesAnAlarmForLateSendersOnlyAndEndsItWithAnExcuse() throws Exception {
+        try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
+            offices.store("a.csv", Offices.EAST, "2026-02-10", 1, 1);
+            offices.look();
+            offices.lone.clock.pass(Duration.ofDays(5));
+            offices.seal("b.csv", "Юг", 1);
+            assertThat(offices.overview()).contains("not in these totals yet");
+            assertThat(alarms(offices)).isEmpty();
+
+            offices.store("b.csv", "Юг", "2026-02-10", 1, 1);
+            offices.look();
+            assertThat(alarms(offices)).containsExactly("expected by 2026-03-05 18:00 +03:00: North");
+
+            assertThat(excuse(offices, "sender=West&from=2026-02-01")).contains("no sender West");
+            assertThat(excuse(offices, "from=2026-02-30")).contains("2026-02-30");
+            assertThat(excuse(offices, "sender=North&from=2026-02-14")).contains("no file is expected");
+            assertThat(offices.overview()).contains("2 of 2", "Nothing needs attention");
+            assertThat(alarms(offices)).hasSize(2);
+            assertThat(offices.ask("GET", "/system", "").body()).contains("excuse", "sender=North");
+        }
+    }
+
+    @Test
+    void listsFilesThatAreExpectedByNameUntilTheirPeriodIsExcused() throws Exception {
+        try (Offices offices = new Offices(
+                folder,
+                Offices.CONTRACT.replaceAll(
+                        "(?s)customProperties.*", "  - {property: landfall.files, value: 'n_{yyyyMM}.csv'}\n"))) {
+            offices.look();
+            offices.lone.clock.pass(Duration.ofDays(5));
+            assertThat(offices.overview()).contains("n_202602.csv", "Stop waiting");
+            excuse(offices, "from=2026-02-01");
+            assertThat(offices.overview()).doesNotContain("n_202602.csv");
+            assertThat(alarms(offices)).last().asString().contains("no longer expected");
+        }
+    }
+
+    @Test
+    void countsRowsByTheNextDeadlineIfTheyAreNotAllPublished() throws Exception {
+        try (Offices offices = new Offices(
+                folder, Offices.CONTRACT + "  - {property: landfall.publish, value: {database: false}}\n")) {
+            offices.lone.clock.pass(
+                    Duration.between(offices.lone.clock.instant(), Instant.parse("2026-03-05T15:00:00Z")));
+            offices.seal("a.csv", "North", 4);
+            offices.lone.clock.pass(Duration.ofSeconds(1));
+            offices.seal("b.csv", "North", 7);
+            assertThat(offices.overview())
+                    .contains("March 2026 February 2026 all periods North 7 4 11", "by the arrival");
+        }
+    }
+
+    @Test
+    void showsADismissedFileAgainWhenItsStateChanges() throws Exception {
+        try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
+            FileRef file = TestEvents.file("half.csv");
+            offices.lone.take(List.of(TestEvents.waiting(file, 0, "the rest of it")));
+            assertThat(offices.overview()).contains("half.csv");
+            offices.ask("POST", "/files/" + file.key() + "/dismiss", "");
+            assertThat(offices.overview()).doesNotContain("half.csv");
+            offices.lone.take(List.of(TestEvents.failed(file, "no header")));
+            assertThat(offices.overview()).contains("half.csv");
+        }
+    }
+
+    @Test
+    void refusesAnUploadForAnUnknownSenderOrUnderAHiddenName() throws Exception {
+        try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
+            FileRef file = offices.seal("south/a.csv", "Юг", 1);
+            offices.look();
+            assertThat(offices.ask("PUT", "/inbox/climate-daily/a.csv?sender=West", "x")
+                            .body())
+                    .contains("no sender West");
+            assertThat(offices.ask("PUT", "/files/" + file.key() + "/beside/.a", "x")
+                            .statusCode())
+                    .isEqualTo(400);
+            assertThat(folder.resolve("inbox/climate-daily")).doesNotExist();
+            offices.ask("PUT", "/files/" + file.key() + "/beside/a.yaml", "x");
+            assertThat(folder.resolve("inbox/climate-daily/south/a.yaml")).hasContent("x");
+            assertThat(offices.ask("GET", "/system", "").body()).contains("climate-daily/south/a.yaml");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    @SuppressWarnings("SystemOut") // the figures of docs/senders.md
+    void answersQuicklyWithAHundredThousandFiles() throws Exception {
+        try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
+            FileRef file = offices.store("a.csv", "North", "2026-02-01", 1, 1);
+            offices.sql("""
+        insert into landed_file (file_key, file_id, dataset, stage, finished_at, rows_read, rows_stored, rows_quarantined, name,
+            body, sender, in_all, in_stored, in_attention)
+          select n || '-g1', n, dataset, stage, finished_at, 10, 10, 0, n, body, sender, true, true, n % 10 = 0
+          from landed_file, generate_series(2, 100000) n;
+        insert into landfall.files select n, dataset, n, n, 1, status, 10, 0, arrived_at, sealed_at, contract, modified_at
+          from landfall.files, generate_series(2, 100000) n;
+        insert into landfall.parameters select n, 'landfall.sender', 'Shop ' || n % 100 from generate_series(2, 100000) n;
+        insert into landfall.climate_daily select date '2026-02-01' - n / 1000, 1, n / 10, n from generate_series(20, 1000009) n;
+        analyze
+        """);
+            long begin = System.nanoTime();
+            assertThat(offices.overview()).contains("999,991 rows");
+            System.out.printf("first totals: %d ms%n", (System.nanoTime() - begin) / 1_000_000);
+            for (String path : List.of(
+                    "/",
+                    "/?show=attention",
+                    "/?from=99000",
+                    "/files/" + file.key(),
+                    Offices.PAGE + "/overview",
+                    "/files/" + file.key() + "/dismiss")) {
+                long[] millis = new long[31];
+                for (int i = 0; i < millis.length; i++) {
+                    begin = System.nanoTime();
+                    assertThat(offices.ask(path.endsWith("dismiss") ? "POST" : "GET", path, "")
+                                    .statusCode())
+                            .isEqualTo(200);
+                    millis[i] = (System.nanoTime() - begin) / 1_000_000;
+                }
+                Arrays.sort(millis);
+                System.out.printf("%s: median %d ms, slowest %d ms%n", path, millis[15], millis[30]);
+                assertThat(millis[15]).as(path).isLessThan(200);
+            }
+        }
+    }
+
+    private static String excuse(Offices offices, String form) throws Exception {
+        return offices.ask("POST", Offices.PAGE + "/excuse", form).body();
+    }
+
+    private static List<String> alarms(Offices offices) {
+        return offices.published.stream()
+                .map(StageEvent::data)
+                .filter(EventData.ServiceChanged.class::isInstance)
+                .map(data -> ((EventData.ServiceChanged) data).detail())
+                .toList();
+    }
+}

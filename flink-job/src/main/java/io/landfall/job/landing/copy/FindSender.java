@@ -1,0 +1,59 @@
+package io.landfall.job.landing.copy;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.sender.Senders;
+import io.landfall.engine.inspection.InspectContent;
+import io.landfall.engine.inspection.SenderInRows;
+import io.landfall.format.source.Original;
+import io.landfall.format.source.UnreadableFileException;
+import io.landfall.job.landing.Claim;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds out whose a file is, and reads it with the answers that are remembered for that sender. */
+public final class FindSender {
+
+    private final Claim claim;
+    private final DatasetContract contract;
+    private final long rangeBytes;
+
+    /** For the files of a claim. */
+    public FindSender(Claim claim, DatasetContract contract, long rangeBytes) {
+        this.claim = claim;
+        this.contract = contract;
+        this.rangeBytes = rangeBytes;
+    }
+
+    /** The file with its sender, and with its inspection or failure. What it has of these was found without a sender's answers. */
+    public CopiedFile read(CopiedFile file, Original original) throws IOException {
+        Senders senders = contract.senders();
+        Map<String, String> common = claim.answersFor(file.claimed());
+        Optional<String> sender = Optional.ofNullable(common.get(Senders.QUESTION))
+                .filter(senders.names()::contains)
+                .or(() -> senders.ofPath(file.file().name()));
+        CopiedFile read = file;
+        if (sender.isEmpty() && senders.haveMarks()) {
+            read = isRead(file) ? file : inspect(file, original, common);
+            if (read.inspection().isPresent()) {
+                sender = SenderInRows.find(contract, original, read.inspection().get());
+            } else if (!read.isRefused()) {
+                sender = SenderInRows.assumed(contract, original, common);
+            }
+        }
+        Map<String, String> answers = claim.answersFor(file.claimed(), sender);
+        return (isRead(read) && answers.equals(common) ? read : inspect(file, original, answers)).from(sender);
+    }
+
+    private static boolean isRead(CopiedFile file) {
+        return file.inspection().isPresent() || file.failure().isPresent();
+    }
+
+    private CopiedFile inspect(CopiedFile file, Original original, Map<String, String> answers) throws IOException {
+        try {
+            return file.inspected(new InspectContent(contract, rangeBytes, answers).inspect(original));
+        } catch (UnreadableFileException e) {
+            return file.failing(e.failure("landing"));
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package io.landfall.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.EventData.CommandResult;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Part;
+import io.landfall.contract.store.ApplyContracts;
+import io.landfall.engine.hdfs.Hdfs;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.apache.flink.test.junit5.MiniClusterExtension;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whose files are, in the whole job. */
+class FileSendersTest {
+
+    private static final String CONTRACT = """
+        apiVersion: v3.1.0
+        kind: DataContract
+        id: %s
+        version: 1.0.0
+        status: active
+        schema:
+          - name: rows
+            properties:
+              - {name: invoice, logicalType: string, required: true}
+              - {name: day, logicalType: date, required: true}
+              %s
+        customProperties:
+          - {property: landfall.reading, value: ask}
+        """;
+    private static final String COLUMN =
+            "- {name: office, logicalType: string, required: true, customProperties: [{property: landfall.fromSender, value: true}]}";
+    private static final String SENDERS = """
+          - property: landfall.senders
+            value:
+              - {name: Север, folder: north, column: invoice, startsWith: N-}
+              - {name: South, files: '*south*', column: invoice, startsWith: S-}
+        """;
+
+    @RegisterExtension
+    static final MiniClusterExtension FLINK = RunningJob.cluster();
+
+    private static RunningJob job;
+
+    @BeforeAll
+    static void startsTheJob(@TempDir Path folder) throws Exception {
+        Path datasets = Files.createDirectories(folder.resolve("datasets"));
+        Files.writeString(datasets.resolve("sales.odcs.yaml"), CONTRACT.formatted("sales", COLUMN) + SENDERS);
+        Files.writeString(datasets.resolve("later.odcs.yaml"), CONTRACT.formatted("later", ""));
+        job = RunningJob.start(folder, datasets, Duration.ofMillis(200), 16 << 10);
+    }
+
+    @AfterAll
+    static void stopsTheJob() {
+        job.close();
+    }
+
+    @Test
+    void goesByFolderNameOrValueAndFillsTheColumnInAnyCharset() throws Exception {
+        put("sales", "north/a.csv", "S-1,2026-01-01");
+        put("sales", "from South.csv", "N-2,2026-01-02");
+        put("sales", "c.csv", "N-3,2026-01-03");
+        put("sales", "d.csv", "X-4,2026-01-04");
+        job.drop(
+                "sales",
+                "e.csv",
+                "invoice,day\nN-Müller für Köln,2026-01-05\nN-Größe,2026-01-06\n"
+                        .getBytes(StandardCharsets.ISO_8859_1));
+        for (Map.Entry<String, String> file : Map.of(
+                        "north/a.csv", "Север", "from South.csv", "South", "c.csv", "Север", "e.csv", "Север")
+                .entrySet()) {
+            LedgerEntry entry = job.closed("sales", file.getKey(), 1);
+            assertThat(entry.sender()).as(file.getKey()).contains(file.getValue());
+            assertThat(values(entry, "office")).containsOnly(file.getValue());
+        }
+        LedgerEntry unknown = job.closed("sales", "d.csv", 1);
+        assertThat(unknown.sender()).isEmpty();
+
+        assertThat(send("attribute", unknown, Map.of("sender", "West")).message())
+                .contains("no sender West", "South");
+        send("attribute", unknown, Map.of("sender", "South"));
+        assertThat(values(next(unknown), "office")).containsExactly("South");
+        send("reprocess", unknown, Map.of());
+        assertThat(next(next(unknown)).sender()).contains("South");
+        assertThat(send("verify", unknown, Map.of()).outcome()).isEqualTo(EventData.Outcome.DONE);
+    }
+
+    @Test
+    void remembersAnAnswerForItsSenderOnlyAndInEveryFolder() throws Exception {
+        LedgerEntry first = drop("sales", "1.csv", "N-11,01/02/2026");
+        assertThat(first.sender()).contains("Север");
+        send(
+                "answer",
+                first,
+                Map.of("question", first.question().orElseThrow().id(), "choice", "MDY", "lasting", "true"));
+
+        LedgerEntry second = drop("sales", "2.csv", "N-12,03/04/2026");
+        assertThat(values(second, "day")).containsExactly("2026-03-04");
+        assertThat(values(drop("sales", "north/3.csv", "N-13,05/06/2026"), "day"))
+                .containsExactly("2026-05-06");
+        assertThat(drop("sales", "4.csv", "S-14,07/08/2026").question()).isPresent();
+
+        send("reopen", second, Map.of());
+        assertThat(next(second).question()).isPresent();
+    }
+
+    @Test
+    void givesEarlierFilesTheirSendersUnderTheirOwnContractAndKeepsThemInCorrections() throws Exception {
+        LedgerEntry first = drop("later", "a.csv", "N-1,2026-01-01\nN-2,");
+        drop("later", "b.csv", "X-1,2026-01-01");
+        new ApplyContracts(Hdfs.connect(job.hdfs().root()), Clock.systemUTC())
+                .apply(
+                        List.of(new ContractReader.Document(
+                                "later.odcs.yaml",
+                                (CONTRACT.formatted("later", "") + SENDERS).getBytes(StandardCharsets.UTF_8))),
+                        "test");
+
+        assertThat(job.ask("senders-all", "attribute", Map.of("dataset", "later"))
+                        .message())
+                .isEqualTo("files that get another sender: 1; without a known sender: 1");
+        LedgerEntry attributed = next(first);
+        assertThat(attributed.sender()).contains("Север");
+        assertThat(attributed.contractSha256()).isEqualTo(first.contractSha256());
+        assertThat(attributed.answers()).isEmpty();
+        assertThat(job.ask("senders-again", "attribute", Map.of("dataset", "later"))
+                        .message())
+                .contains("another sender: 0");
+
+        job.drop(
+                "later",
+                "later.rejects.csv",
+                "_file,_generation,_row,invoice,day\na.csv,1,2,N-2,2026-01-02\n".getBytes(StandardCharsets.UTF_8));
+        assertThat(values(next(attributed), "day")).containsExactly("2026-01-01", "2026-01-02");
+        assertThat(next(attributed).sender()).contains("Север");
+    }
+
+    private static void put(String dataset, String name, String rows) throws Exception {
+        job.drop(dataset, name, ("invoice,day\n" + rows + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static LedgerEntry drop(String dataset, String name, String rows) throws Exception {
+        put(dataset, name, rows);
+        return job.closed(dataset, name, 1);
+    }
+
+    private static LedgerEntry next(LedgerEntry entry) throws Exception {
+        return job.closed(
+                entry.file().dataset(), entry.file().name(), entry.file().generation() + 1);
+    }
+
+    private static CommandResult send(String verb, LedgerEntry entry, Map<String, String> more) throws Exception {
+        Map<String, String> arguments = new TreeMap<>(more);
+        arguments.putAll(
+                Map.of("dataset", entry.file().dataset(), "fileId", entry.file().fileId()));
+        return job.ask("senders-" + UUID.randomUUID(), verb, arguments);
+    }
+
+    private static List<String> values(LedgerEntry entry, String column) throws Exception {
+        assertThat(entry.failure()).isEmpty();
+        return RunningJob.query("SELECT " + column + " FROM " + job.parquet(entry, Part.Kind.CURATED)
+                + " WHERE _file_id = '" + entry.file().fileId() + "' ORDER BY _row");
+    }
+}
