@@ -92,6 +92,7 @@ public enum Verb {
             List.of(FILE_ID, LASTING),
             TERMINAL),
     REOPEN(JOB, SENDER, Message.of("verb.reopen"), List.of(DATASET), List.of(FILE_ID, QUESTION, ALL_FILES)),
+    CONFIRM(JOB, SENDER, Message.of("verb.confirm"), List.of(DATASET), List.of(FILE_ID, ALL_FILES), TERMINAL, PAGE),
     INCLUDE(JOB, SENDER, Message.of("verb.include"), List.of(DATASET, NAME), List.of(), TERMINAL, CHAT, PAGE),
     REPROCESS(
             JOB,

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param rejected limit of quarantined rows
  * @param empty what happens to a file without rows ({@code landfall.emptyFile})
  * @param keys names of columns whose values no two rows of a file share ({@code unique}, {@code primaryKey})
+ * @param unusual what happens to a file that differs a lot from earlier ones ({@code landfall.unusual})
  * @param delivery names of the columns that identify a delivery, of which only the newest file counts ({@code landfall.delivery})
  */
 public record FileRules(
@@ -22,6 +23,7 @@ public record FileRules(
         Optional<RejectLimit> rejected,
         EmptyFile empty,
         List<List<String>> keys,
+        UnusualFile unusual,
         List<String> delivery) {
 
     /** More rows of a file can't be checked for equal keys. */
@@ -45,7 +47,7 @@ public record FileRules(
             Optional<RejectLimit> rejected,
             EmptyFile empty,
             List<List<String>> keys) {
-        this(unexpected, minRows, maxRows, rejected, empty, keys, List.of());
+        this(unexpected, minRows, maxRows, rejected, empty, keys, UnusualFile.WARN, List.of());
     }
 
     /** Rules without keys. */
@@ -80,6 +82,16 @@ public record FileRules(
         WARN,
         /** The file fails. */
         REJECT
+    }
+
+    /** What happens to a file that looks unusual. */
+    public enum UnusualFile {
+        /** Its rows count, and it needs attention until someone confirms or withdraws it. */
+        WARN,
+        /** It waits with a question. */
+        HOLD,
+        /** Files are not compared. */
+        IGNORE
     }
 
     /** What happens to a file without rows. */

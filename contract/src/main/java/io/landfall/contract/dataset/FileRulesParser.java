@@ -18,11 +18,12 @@ import java.util.TreeMap;
 final class FileRulesParser {
     private static final String UNEXPECTED_COLUMNS = "landfall.unexpectedColumns";
     private static final String EMPTY_FILE = "landfall.emptyFile";
+    private static final String UNUSUAL = "landfall.unusual";
     private static final String DELIVERY = "landfall.delivery";
     private static final JsonPointer QUALITY = JsonPointer.compile("/schema/0/quality");
 
     /** The properties that are read here. */
-    static final Set<String> PROPERTIES = Set.of(UNEXPECTED_COLUMNS, EMPTY_FILE, DELIVERY);
+    static final Set<String> PROPERTIES = Set.of(UNEXPECTED_COLUMNS, EMPTY_FILE, UNUSUAL, DELIVERY);
 
     private static final List<String> OPERATORS = List.of(
             "mustBe",
@@ -77,6 +78,7 @@ final class FileRulesParser {
                 declared.rejected,
                 empty,
                 declared.keys(),
+                document.choice(properties.value(UNUSUAL), FileRules.UnusualFile.WARN),
                 declared.delivery(properties.value(DELIVERY)));
     }
 

@@ -151,12 +151,23 @@ public sealed interface EventData {
             String contractVersion,
             String ledgerPath,
             List<String> curated,
-            List<String> quarantine)
+            List<String> quarantine,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unusual)
             implements EventData {
 
         public FileSealed {
             curated = EventLimits.paths(curated);
             quarantine = EventLimits.paths(quarantine);
+        }
+
+        public FileSealed(
+                FileRef file,
+                RowCounts rows,
+                String contractVersion,
+                String ledgerPath,
+                List<String> curated,
+                List<String> quarantine) {
+            this(file, rows, contractVersion, ledgerPath, curated, quarantine, false);
         }
     }
 

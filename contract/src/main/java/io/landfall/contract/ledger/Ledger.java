@@ -70,6 +70,12 @@ public final class Ledger {
         return newestWith(dataset, "\"failure\"", entry -> entry.status() == Status.FAILED);
     }
 
+    /** The newest entries of the files of a dataset that look unusual, stored or held, by name. */
+    public List<LedgerEntry> unusual(String dataset) throws IOException {
+        return newestWith(
+                dataset, '"' + Unusual.AREA, entry -> !Unusual.of(entry).isEmpty());
+    }
+
     /** The newest entries that are wanted, by name. Parses only lines with a text, since a dataset may have more entries than fit into memory. */
     public List<LedgerEntry> newestWith(String dataset, String text, Predicate<LedgerEntry> wanted) throws IOException {
         List<LedgerEntry> found = new ArrayList<>(ofMany(dataset, text));

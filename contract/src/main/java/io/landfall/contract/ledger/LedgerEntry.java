@@ -491,6 +491,11 @@ public record LedgerEntry(
             return this;
         }
 
+        /** Whether its rows are going to count. */
+        public boolean isSealed() {
+            return status == Status.SEALED;
+        }
+
         /** Sum of the rows of all ranges. */
         public RowCounts rows() {
             return rows;

@@ -42,12 +42,13 @@ public record Question(Kind kind, String subject, String scope, Message text, Li
         LIST,
         UNSEEN_ROWS,
         SAME_ROWS,
+        UNUSUAL,
         REPLACES,
         SHEET;
 
         /** Whether an answer can hold for later files. */
         public boolean canLast() {
-            return this != TOTAL && this != SAME_ROWS && this != REPLACES;
+            return this != TOTAL && this != SAME_ROWS && this != UNUSUAL && this != REPLACES;
         }
 
         /** The name of such a question in {@code landfall.open}, such as {@code date-order}. */

@@ -7,6 +7,7 @@ import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.layout.Findings;
 import io.landfall.engine.likeness.RowSketch;
+import io.landfall.engine.unusual.Figures;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param failure why it fails, if its contract's SQL says so
  * @param warnings what its contract's SQL warns of
  * @param findings what its rows show, if its layout comes from head and tail
+ * @param figures of its valid rows, if it is compared with earlier files
  * @param sketch what identifies its rows
  */
 public record FileResult(
@@ -28,6 +30,7 @@ public record FileResult(
         Optional<Failure> failure,
         List<Message> warnings,
         Optional<Findings> findings,
+        Optional<Figures> figures,
         Optional<RowSketch> sketch) {
     /** Copies the lists. */
     public FileResult {
@@ -43,7 +46,7 @@ public record FileResult(
             List<RejectedLine> firstRejects,
             Optional<Failure> failure,
             List<Message> warnings) {
-        this(file, ranges, firstRejects, failure, warnings, Optional.empty(), Optional.empty());
+        this(file, ranges, firstRejects, failure, warnings, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** The same with further findings. */
@@ -51,7 +54,7 @@ public record FileResult(
         Findings all = findings.orElse(Findings.NONE).plus(more.orElse(Findings.NONE));
         return all.equals(Findings.NONE)
                 ? this
-                : new FileResult(file, ranges, firstRejects, failure, warnings, Optional.of(all), sketch);
+                : new FileResult(file, ranges, firstRejects, failure, warnings, Optional.of(all), figures, sketch);
     }
 
     /** The same with the sketch of further rows. */
@@ -63,7 +66,23 @@ public record FileResult(
                 failure,
                 warnings,
                 findings,
+                figures,
                 sketch.map(own -> more.map(own::plus).orElse(own)).or(() -> more));
+    }
+
+    /** The same with the figures of further rows. */
+    public FileResult plusFigures(Optional<Figures> more) {
+        return more.isEmpty()
+                ? this
+                : new FileResult(
+                        file,
+                        ranges,
+                        firstRejects,
+                        failure,
+                        warnings,
+                        findings,
+                        figures.map(own -> own.plus(more.get())).or(() -> more),
+                        sketch);
     }
 
     /** Rows that no SQL went over. */

@@ -1,5 +1,6 @@
 package io.landfall.engine.storage;
 
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -12,6 +13,7 @@ import io.landfall.engine.likeness.SketchRows;
 import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.parsing.UnitSplit;
 import io.landfall.engine.storage.WriteBehind.PendingFile;
+import io.landfall.engine.unusual.FiguresSampler;
 import io.landfall.engine.validation.RejectedRow;
 import io.landfall.engine.validation.TypedBatch;
 import io.landfall.format.csv.RecordRange;
@@ -82,12 +84,14 @@ public final class StoredSplit {
         private final SketchRows sketch;
         private final List<StoredRange> ranges = new ArrayList<>();
         private final List<RejectedLine> firstRejects = new ArrayList<>();
+        private final Optional<FiguresSampler> sampler;
         private @Nullable StoredRange open;
         private boolean isHeld;
         private Findings findings = Findings.NONE;
 
-        StoredFile(FileRef file, SketchRows sketch) {
-            this.sketch = sketch;
+        StoredFile(FileRef file, DatasetContract contract) {
+            this.sketch = new SketchRows(contract);
+            this.sampler = FiguresSampler.of(file, contract);
             this.file = file;
         }
 
@@ -112,7 +116,7 @@ public final class StoredSplit {
         RangeContext context = batch.context();
         StoredFile of = file;
         if (of == null) {
-            of = new StoredFile(context.file().file(), new SketchRows(context.contract()));
+            of = new StoredFile(context.file().file(), context.contract());
             file = of;
             files.add(of);
         }
@@ -122,6 +126,7 @@ public final class StoredSplit {
         range.read += batch.rowsRead();
         range.skipped += batch.rowsSkipped();
         range.stored += batch.selected();
+        of.sampler.ifPresent(sampler -> sampler.add(batch, context.range().rows()));
         for (RejectedRow row : batch.rejected()) {
             quarantine(row, of, range);
         }
@@ -215,6 +220,7 @@ public final class StoredSplit {
             }
             results.add(new FileResult(of.file, ranges, of.firstRejects)
                     .plus(Optional.of(of.findings))
+                    .plusFigures(of.sampler.map(FiguresSampler::figures))
                     .sketched(of.sketch.result()));
         }
         return results;

@@ -45,6 +45,7 @@ import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.control.questions.AnswerQuestion;
+import io.landfall.job.control.questions.ConfirmFiles;
 import io.landfall.job.control.questions.IncludeFiles;
 import io.landfall.job.control.questions.KeepAnswers;
 import io.landfall.job.control.questions.ReopenQuestion;
@@ -104,6 +105,7 @@ final class Control {
                     case REPROCESS -> new ReprocessFiles(contracts, hdfs, commands, each);
                     case ANSWER -> new AnswerQuestion(contracts, hdfs, answers, each, clock);
                     case REOPEN -> new ReopenQuestion(contracts, hdfs, answers, each);
+                    case CONFIRM -> new ConfirmFiles(contracts, hdfs, each);
                     case INCLUDE -> new IncludeFiles(contracts, commands, answers, Path.of(settings.inbox()), clock);
                     case ATTRIBUTE -> new AttributeFiles(contracts, hdfs, each);
                     case PAUSE -> new PauseDataset(contracts, hdfs, clock);

@@ -15,6 +15,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import java.time.Instant;
 import java.util.List;
@@ -124,7 +125,8 @@ public final class LedgerEvents {
                                         entry.contractVersion(),
                                         entry.path(),
                                         paths(entry, Part.Kind.CURATED),
-                                        paths(entry, Part.Kind.QUARANTINE))));
+                                        paths(entry, Part.Kind.QUARANTINE),
+                                        !Unusual.of(entry).isEmpty())));
         };
     }
 

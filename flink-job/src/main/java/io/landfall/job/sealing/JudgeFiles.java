@@ -19,6 +19,7 @@ import io.landfall.engine.storage.HeldParts;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.event.OversizedNote;
 import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.unusual.FindUnusual;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +33,13 @@ final class JudgeFiles {
     private final Hdfs hdfs;
     private final FileHistory history;
     private final PinnedContracts contracts;
+    private final FindUnusual comparison;
 
     JudgeFiles(Hdfs hdfs) {
         this.hdfs = hdfs;
         this.history = new FileHistory(hdfs);
         this.contracts = new PinnedContracts(hdfs);
+        this.comparison = new FindUnusual(hdfs);
     }
 
     /**
@@ -60,7 +63,37 @@ final class JudgeFiles {
             }
             entries.add(entry);
         }
+        compare(manifest, results, entries, footers);
         return entries;
+    }
+
+    /** Notes what is unusual about the files that have passed everything else. Entries are in the manifest's order. */
+    private void compare(
+            Manifest manifest, Map<String, FileResult> results, List<LedgerEntry.Builder> entries, Footers footers)
+            throws IOException {
+        List<FindUnusual.Candidate> candidates = new ArrayList<>();
+        for (int place = 0; place < entries.size(); place++) {
+            LandedFile file = manifest.files().get(place);
+            LedgerEntry.Builder entry = entries.get(place);
+            Optional.ofNullable(results.get(file.file().fileId()))
+                    .flatMap(FileResult::figures)
+                    .filter(figures -> entry.isSealed() && figures.sampled() > 0)
+                    .ifPresent(figures -> candidates.add(new FindUnusual.Candidate(file, entry.rows(), figures)));
+        }
+        Map<String, FindUnusual.Verdict> verdicts = comparison.judge(manifest, contract(manifest), candidates);
+        for (int place = 0; place < entries.size(); place++) {
+            LandedFile file = manifest.files().get(place);
+            FindUnusual.Verdict verdict = verdicts.get(file.file().fileId());
+            if (verdict != null) {
+                LedgerEntry.Builder entry = entries.get(place);
+                LedgerEntry judged = entry.build();
+                entry.codedNotes(Stream.concat(verdict.notes().stream(), judged.codedNotes().stream())
+                        .toList());
+                if (verdict.failure().isPresent()) {
+                    fail(entry, verdict.failure().get(), file, judged.ranges(), footers);
+                }
+            }
+        }
     }
 
     /** The contract that a unit landed under. */
@@ -100,12 +133,18 @@ final class JudgeFiles {
             failure = question.or(() -> FileLimits.problem(contract.fileRules(), entry.rows(), result.firstRejects()));
         }
         if (failure.isPresent()) {
-            entry.failed(failure.get());
-            if (hasOwnParts(file, result.ranges(), footers)) {
-                entry.ranges(HeldParts.hold(hdfs, result.ranges()));
-            }
+            fail(entry, failure.get(), file, result.ranges(), footers);
         } else {
             entry.firstRejects(result.firstRejects()).supersedes(history.sealedBefore(file.file()));
+        }
+    }
+
+    private void fail(
+            LedgerEntry.Builder entry, Failure why, LandedFile file, List<RangeResult> ranges, Footers footers)
+            throws IOException {
+        entry.failed(why).firstRejects(List.of()).supersedes(Optional.empty());
+        if (hasOwnParts(file, ranges, footers)) {
+            entry.ranges(HeldParts.hold(hdfs, ranges));
         }
     }
 

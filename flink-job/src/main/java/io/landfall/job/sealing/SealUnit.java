@@ -143,8 +143,10 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
                         return;
                     }
                     computed.get()
-                            .forEach((id, after) ->
-                                    results.merge(id, after, (typed, any) -> after.plus(typed.findings())));
+                            .forEach((id, after) -> results.merge(
+                                    id,
+                                    after,
+                                    (typed, any) -> after.plus(typed.findings()).plusFigures(typed.figures())));
                 }
                 List<LedgerEntry.Builder> judged = files.entries(manifest, results);
                 replacements.apply(manifest, contract, judged);
@@ -217,6 +219,8 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
         return new FileResult(first.file(), ranges, rejects.subList(0, Math.min(FIRST, rejects.size())))
                 .plus(first.findings())
                 .plus(next.findings())
+                .plusFigures(first.figures())
+                .plusFigures(next.figures())
                 .sketched(first.sketch())
                 .sketched(next.sketch());
     }

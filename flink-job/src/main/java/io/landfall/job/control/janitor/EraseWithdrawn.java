@@ -13,6 +13,7 @@ import io.landfall.engine.storage.EraseRows;
 import io.landfall.job.control.files.Withdrawal;
 import io.landfall.job.landing.history.FileHistory;
 import io.landfall.job.landing.unit.EraseCopies;
+import io.landfall.job.unusual.ComparisonLog;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -93,6 +94,7 @@ final class EraseWithdrawn {
         UnitRef unit = new UnitRef(erased.file().dataset(), erased.unit());
         Map<String, Long> lengths = rows.erase(erased);
         copies.erase(erased);
+        new ComparisonLog(hdfs).erase(erased);
         List<LedgerEntry> entries = hdfs.ledger().entries(unit).orElse(List.of()).stream()
                 .map(entry -> entry.file().key().equals(erased.file().key()) ? entry.erased() : entry)
                 .map(entry -> entry.withLengths(lengths))

@@ -7,9 +7,11 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.KeptRows;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Unusual;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.Hdfs.Child;
 import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.unusual.ComparisonLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +38,9 @@ final class ExpireFiles {
             // Readers must know it first. A longer time that is declared later does not bring removed rows back.
             if (!sweep.isDryRun() && rows.get().isAfter(hdfs.ledger().keptSince(dataset))) {
                 hdfs.write(Layout.keptRows(dataset), Json.bytes(new KeptRows(rows.get())));
+            }
+            if (!sweep.isDryRun()) {
+                new ComparisonLog(hdfs).expire(dataset, rows.get());
             }
             parts("curated/" + dataset, dataset, rows.get(), sweep);
             parts(Layout.TABLES + "/" + dataset, dataset, rows.get(), sweep);
@@ -97,13 +102,13 @@ final class ExpireFiles {
     /** The time of a copy does not begin while its file waits for an answer. */
     private boolean isKeptForAnswers(UnitRef unit, Instant before) throws IOException {
         for (LedgerEntry entry : hdfs.ledger().entries(unit).orElse(List.of())) {
-            if (entry.question().isPresent()) {
+            if (needsAnswer(entry)) {
                 FileHistory.OfFile known =
                         new FileHistory(hdfs).of(unit.dataset(), entry.file().fileId());
                 boolean isInUse = known.newest()
                         .filter(newest -> newest.raw().equals(entry.raw()))
-                        .filter(newest -> newest.question().isPresent()
-                                || !newest.sealedAt().isBefore(before))
+                        .filter(newest ->
+                                needsAnswer(newest) || !newest.sealedAt().isBefore(before))
                         .isPresent();
                 if (isInUse || !known.open().isEmpty()) {
                     return true;
@@ -111,6 +116,10 @@ final class ExpireFiles {
             }
         }
         return false;
+    }
+
+    private static boolean needsAnswer(LedgerEntry entry) {
+        return entry.question().isPresent() || !Unusual.of(entry).isEmpty();
     }
 
     private void remove(Child file, Sweep sweep) throws IOException {

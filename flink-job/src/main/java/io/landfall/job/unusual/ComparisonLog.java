@@ -1,0 +1,151 @@
+package io.landfall.job.unusual;
+
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.unusual.Baseline;
+import io.landfall.engine.unusual.Profile;
+import io.landfall.job.landing.LostFile;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the last units of each dataset were found to be, as a file for each unit on HDFS. It is written before the unit's
+ * ledger entries, so that a replay finds the same result whatever was sealed since. Not safe for several threads.
+ */
+public final class ComparisonLog {
+    /** For each sender; more than a comparison needs, since some may be withdrawn. */
+    private static final int MAX_PROFILES = Baseline.MAX_FILES * 3 / 2;
+
+    private static final int MAX_CACHED_DATASETS = 16;
+
+    private final Hdfs hdfs;
+    private final Map<String, Map<UnitRef, Compared>> cache = new LinkedHashMap<>();
+
+    /** The log on this file system. */
+    public ComparisonLog(Hdfs hdfs) {
+        this.hdfs = hdfs;
+    }
+
+    /**
+     * The result for a unit.
+     *
+     * @param notes by file id, of the files that have some
+     * @param usual its newest files that later ones are compared with
+     */
+    record Compared(Instant landed, Map<String, List<Message>> notes, List<Profile> usual) {}
+
+    private static String folder(String dataset) {
+        return "control/compared/" + dataset;
+    }
+
+    private static String path(UnitRef unit) {
+        return folder(unit.dataset()) + "/" + unit.id() + ".json";
+    }
+
+    /** All results of a dataset. It reads only those that are new to it. */
+    Map<UnitRef, Compared> read(String dataset) throws IOException {
+        Map<UnitRef, Compared> known = Objects.requireNonNullElse(cache.remove(dataset), Map.of());
+        Map<UnitRef, Compared> all = new HashMap<>();
+        for (String name : hdfs.names(folder(dataset))) {
+            String id = name.replace(".json", "");
+            if (UnitRef.isId(id)) {
+                UnitRef unit = new UnitRef(dataset, id);
+                Optional<Compared> result = known.containsKey(unit) ? Optional.of(known.get(unit)) : read(unit);
+                result.ifPresent(found -> all.put(unit, found));
+            }
+        }
+        if (cache.size() == MAX_CACHED_DATASETS) {
+            cache.remove(cache.keySet().iterator().next());
+        }
+        cache.put(dataset, all);
+        return all;
+    }
+
+    private Optional<Compared> read(UnitRef unit) throws IOException {
+        return LostFile.read(hdfs, path(unit), Compared.class);
+    }
+
+    /** Writes a unit's result unless it has one, removes results that are no longer needed, and returns what stands. */
+    Compared keep(UnitRef unit, Compared result) throws IOException {
+        Compared kept = new Compared(result.landed(), result.notes(), newest(result.usual().stream()));
+        if (!hdfs.writeNew(path(unit), Json.bytes(kept))) {
+            return read(unit).orElse(kept);
+        }
+        Map<UnitRef, Compared> all = cache.getOrDefault(unit.dataset(), new HashMap<>());
+        all.put(unit, kept);
+        prune(all);
+        return kept;
+    }
+
+    private void prune(Map<UnitRef, Compared> all) throws IOException {
+        Set<FileRef> needed = newest(all.values().stream().flatMap(each -> each.usual().stream())).stream()
+                .map(Profile::file)
+                .collect(Collectors.toSet());
+        List<UnitRef> unused = all.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(
+                        Comparator.comparing(Compared::landed).reversed()))
+                .skip(Baseline.MAX_FILES)
+                .filter(each ->
+                        each.getValue().usual().stream().map(Profile::file).noneMatch(needed::contains))
+                .map(Map.Entry::getKey)
+                .toList();
+        for (UnitRef unit : unused) {
+            if (hdfs.exists(Layout.ledger(unit))) {
+                hdfs.delete(path(unit));
+            }
+        }
+    }
+
+    private static List<Profile> newest(Stream<Profile> files) {
+        Set<String> seen = new HashSet<>();
+        Map<Optional<String>, Integer> counts = new HashMap<>();
+        List<Profile> newest = new ArrayList<>();
+        for (Profile file : files.sorted(Profile.ORDER.reversed()).toList()) {
+            if (seen.add(file.file().fileId()) && counts.merge(file.sender(), 1, Integer::sum) <= MAX_PROFILES) {
+                newest.add(file);
+            }
+        }
+        return newest;
+    }
+
+    /** Removes what was read from the file of an entry. */
+    public void erase(LedgerEntry entry) throws IOException {
+        UnitRef unit = new UnitRef(entry.file().dataset(), entry.unit());
+        Optional<Compared> result = read(unit);
+        if (result.isPresent()) {
+            String fileId = entry.file().fileId();
+            Map<String, List<Message>> notes = new HashMap<>(result.get().notes());
+            notes.remove(fileId);
+            List<Profile> others = result.get().usual().stream()
+                    .filter(other -> !other.file().fileId().equals(fileId))
+                    .toList();
+            hdfs.write(path(unit), Json.bytes(new Compared(result.get().landed(), notes, others)));
+        }
+    }
+
+    /** Removes the results of a dataset that were written before a time. */
+    public void expire(String dataset, Instant before) throws IOException {
+        for (Hdfs.Child result : hdfs.list(folder(dataset))) {
+            if (result.modified().isBefore(before)) {
+                hdfs.delete(result.path());
+            }
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package io.landfall.job.unusual;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.FileRules.UnusualFile;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.LedgerEntry.Failure;
+import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.ledger.Unusual;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.manifest.LandedFile;
+import io.landfall.engine.manifest.Manifest;
+import io.landfall.engine.unusual.Baseline;
+import io.landfall.engine.unusual.Comparison;
+import io.landfall.engine.unusual.Figures;
+import io.landfall.engine.unusual.Profile;
+import io.landfall.format.source.UnreadableFileException;
+import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.unusual.ComparisonLog.Compared;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds what is unusual about the files of a unit. Not safe for several threads. */
+public final class FindUnusual {
+    private static final String STAGE = "sealing";
+
+    private final Hdfs hdfs;
+    private final FileHistory history;
+    private final ComparisonLog log;
+
+    /** Compares with the files on this file system. */
+    public FindUnusual(Hdfs hdfs) {
+        this.hdfs = hdfs;
+        this.history = new FileHistory(hdfs);
+        this.log = new ComparisonLog(hdfs);
+    }
+
+    /** A file that has passed all rules of its contract. */
+    public record Candidate(LandedFile file, RowCounts rows, Figures figures) {
+        Profile profile() {
+            return new Profile(file.file(), file.sender(), file.arrivedAt(), file.modified(), rows, figures);
+        }
+    }
+
+    /**
+     * What the comparison means for a file.
+     *
+     * @param failure present if the file waits for an answer, or was refused with one
+     */
+    public record Verdict(List<Message> notes, Optional<Failure> failure) {}
+
+    /** The verdicts by file id; files without a remark have none. The same unit always gets the same verdicts. */
+    public Map<String, Verdict> judge(Manifest manifest, DatasetContract contract, List<Candidate> files)
+            throws IOException {
+        if (files.isEmpty()) {
+            return Map.of();
+        }
+        // Only a unit of one file has answers.
+        FileRef first = files.get(0).file().file();
+        String answer = manifest.answers().getOrDefault(Unusual.questionId(first), "");
+        if (answer.equals(Question.REFUSE)) {
+            return Map.of(
+                    first.fileId(),
+                    new Verdict(
+                            List.of(), Optional.of(new Failure(STAGE, "refused", Message.of("comparison.refused")))));
+        }
+        Map<UnitRef, Compared> known = log.read(first.dataset());
+        Compared result = known.get(manifest.unit());
+        if (result == null) {
+            result = log.keep(
+                    manifest.unit(),
+                    answer.equals(Unusual.FINE)
+                            ? new Compared(
+                                    manifest.landedAt(),
+                                    Map.of(first.fileId(), List.of(Message.of("comparison.confirmed"))),
+                                    List.of(files.get(0).profile()))
+                            : compare(manifest, contract, files, known.values()));
+        }
+        Map<String, Verdict> verdicts = new HashMap<>();
+        for (Candidate candidate : files) {
+            FileRef file = candidate.file().file();
+            List<Message> notes = result.notes().get(file.fileId());
+            if (notes != null) {
+                verdicts.put(file.fileId(), verdict(candidate.file(), notes, contract));
+            }
+        }
+        return verdicts;
+    }
+
+    /** Rows that count already can't be held, so their file only stays amber. */
+    private Verdict verdict(LandedFile file, List<Message> notes, DatasetContract contract) throws IOException {
+        List<Message> reasons = notes.stream().filter(Unusual::isReason).toList();
+        boolean waits = !reasons.isEmpty()
+                && contract.fileRules().unusual() == UnusualFile.HOLD
+                && storedBefore(file).isEmpty();
+        return new Verdict(
+                notes,
+                waits
+                        ? Optional.of(
+                                new UnreadableFileException(Unusual.question(file.file(), reasons)).failure(STAGE))
+                        : Optional.empty());
+    }
+
+    private Compared compare(
+            Manifest manifest, DatasetContract contract, List<Candidate> files, Collection<Compared> known)
+            throws IOException {
+        Map<FileRef, Boolean> counting = new HashMap<>();
+        Baseline baseline = new Baseline(file -> {
+            Boolean counts = counting.get(file);
+            if (counts == null) {
+                counts = !hasEnded(file);
+                counting.put(file, counts);
+            }
+            return counts;
+        });
+        known.forEach(unit -> unit.usual().forEach(baseline::add));
+        Map<String, List<Message>> notes = new HashMap<>();
+        List<Profile> usual = new ArrayList<>();
+        for (Candidate candidate : files.stream()
+                .sorted(Comparator.comparing(Candidate::profile, Profile.ORDER))
+                .toList()) {
+            Profile profile = candidate.profile();
+            List<Message> found = notes(candidate, baseline, contract);
+            if (!found.isEmpty()) {
+                notes.put(profile.file().fileId(), found);
+            }
+            if (found.isEmpty() || !Unusual.isReason(found.get(0))) {
+                usual.add(profile);
+                baseline.add(profile);
+                counting.put(profile.file(), true);
+            }
+        }
+        return new Compared(manifest.landedAt(), notes, usual);
+    }
+
+    /** Processing a file again raises no new doubt about it, and ends none for want of files to compare it with. */
+    private List<Message> notes(Candidate candidate, Baseline baseline, DatasetContract contract) throws IOException {
+        Profile profile = candidate.profile();
+        Optional<LedgerEntry> before = storedBefore(candidate.file());
+        if (before.isEmpty()) {
+            return Comparison.notes(profile, baseline.peersOf(profile), contract);
+        }
+        List<Message> reasons = Unusual.of(before.get());
+        boolean wasUsual = reasons.isEmpty() && Unusual.answer(before.get()).isEmpty();
+        if (wasUsual && 2 * before.get().rows().stored() > candidate.rows().stored()) {
+            return List.of();
+        }
+        List<Profile> others = baseline.peersOf(profile).stream()
+                .filter(peer -> !peer.file().fileId().equals(profile.file().fileId()))
+                .toList();
+        List<Message> found = Comparison.notes(profile, others, contract);
+        long earlier = others.stream()
+                .filter(peer -> Profile.ORDER.compare(peer, profile) < 0)
+                .count();
+        return earlier < Baseline.MIN_FILES && found.stream().noneMatch(Unusual::isReason) ? reasons : found;
+    }
+
+    /** The entry by which rows of the same content count. */
+    private Optional<LedgerEntry> storedBefore(LandedFile file) throws IOException {
+        return file.file().generation() == 1
+                ? Optional.empty()
+                : history.of(file.file().dataset(), file.file().fileId())
+                        .newestSealed()
+                        .filter(entry -> entry.sha256().equals(file.sha256())
+                                && entry.rows().stored() > 0);
+    }
+
+    /** Whether a newer generation has withdrawn or replaced this one. It costs one look if there is none. */
+    private boolean hasEnded(FileRef file) throws IOException {
+        FileRef next = new FileRef(file.dataset(), file.fileId(), file.generation() + 1, file.name());
+        return hdfs.exists(Layout.ledger(UnitRef.of(next)))
+                && (history.entry(next)
+                                .filter(entry -> entry.status().decides())
+                                .isPresent()
+                        || hasEnded(next));
+    }
+}
