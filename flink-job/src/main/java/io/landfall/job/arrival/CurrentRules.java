@@ -31,7 +31,8 @@ final class CurrentRules implements Supplier<List<FolderRules>> {
     @Override
     public List<FolderRules> get() {
         try {
-            JobContracts.InForce now = contracts.now();
+            // A command may have changed a contract and moved its files just now.
+            JobContracts.InForce now = contracts.latest();
             if (now.number() != number || !now.full().equals(full)) {
                 rules = now.byDataset().values().stream()
                         .map(contract -> FolderRules.of(contract, now.full().contains(contract.dataset())))
