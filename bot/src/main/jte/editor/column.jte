@@ -1,6 +1,7 @@
 @import io.landfall.bot.contracts.EditorForm
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.edit.Attribute
+@import io.landfall.contract.edit.EditWords
 @import java.util.List
 @param Texts texts
 @param EditorForm form
@@ -19,6 +20,13 @@
     <label data-for="string|integer">${form.label(Attribute.ALLOWED)}<textarea data-set="allowed" placeholder="${texts.get("editor.lines")}">${form.lines(name, Attribute.ALLOWED)}</textarea></label>
     <label>${form.label(Attribute.ALIASES)}<textarea data-set="aliases" placeholder="${texts.get("editor.lines")}">${form.lines(name, Attribute.ALIASES)}</textarea></label>
   </div>
+  @if(!form.values().of(name, Attribute.REPLACEMENTS).isUnset())
+    <p class="switches" data-set="replacements">${form.label(Attribute.REPLACEMENTS)}:
+      @for(var item : form.values().of(name, Attribute.REPLACEMENTS).to())
+        <label><input type="checkbox" value="${item.toString()}" checked><bdi>${texts.said(EditWords.replacement(item))}</bdi></label>
+      @endfor
+    </p>
+  @endif
   <p class="switches">
     <label><input type="checkbox" data-set="required" checked="${!form.values().of(name, Attribute.REQUIRED).isUnset()}">${form.label(Attribute.REQUIRED)}</label>
     @if(isNew || !form.values().of(name, Attribute.FROM_SENDER).isUnset())

@@ -37,6 +37,8 @@
         return all("[data-sender]", element).map(sender);
       case "expected":
         return members(element).every && members(element);
+      case "replacements":
+        return all(":checked", element).map((box) => JSON.parse(box.value));
       case "key":
       case "delivery":
         return all(":checked", element).map((box) => box.value);

@@ -51,6 +51,9 @@ public final class ApplyCommand implements Callable<Integer> {
     @Option(names = "--undo", description = "Put the contracts from before the last change into force again.")
     private boolean undo;
 
+    @Option(names = "--overwrite", description = "Also if changes that were made on the web page are lost.")
+    private boolean overwrite;
+
     @Option(
             names = "--remove",
             paramLabel = "dataset",
@@ -87,7 +90,8 @@ public final class ApplyCommand implements Callable<Integer> {
                         && checkFolder.call() != 0) {
                     return Refusal.WRONG_INPUT;
                 }
-                applied = contracts.apply(documents, by, new SqlCheckByJob(installation, terminal));
+                applied = (overwrite ? contracts.overwriting() : contracts)
+                        .apply(documents, by, new SqlCheckByJob(installation, terminal));
                 for (DatasetContract contract : read) {
                     TableWidth.warning(contract)
                             .ifPresent(warning -> terminal.complain(terminal.busy("Warning: " + warning)));

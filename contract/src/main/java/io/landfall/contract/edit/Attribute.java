@@ -17,6 +17,7 @@ public enum Attribute {
     MAXIMUM,
     ALLOWED,
     ALIASES,
+    REPLACEMENTS,
     FROM_SENDER,
     /** This and all that follow belong to the dataset. */
     KEY,

@@ -58,6 +58,7 @@ public final class Attributes {
             case ALLOWED -> column.orElseThrow().allowed();
             case ALIASES -> editor.property(owner, ContractEditor.ALIASES);
             case FROM_SENDER -> editor.property(owner, ColumnEdits.FROM_SENDER).asBoolean();
+            case REPLACEMENTS -> editor.property(owner, ColumnEdits.REPLACE);
             case KEY ->
                 editor.columns()
                         .valueStream()

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /** Changes the columns of a contract. */
 final class ColumnEdits {
     static final String FROM_SENDER = "landfall.fromSender";
+    static final String REPLACE = "landfall.replace";
     static final String OPTIONS = "logicalTypeOptions";
     private static final String QUALITY = "quality";
 
@@ -184,7 +185,9 @@ final class ColumnEdits {
             if (column.path("primaryKey").asBoolean()) {
                 throw inKey(column);
             }
-            headers(column).forEach(header -> editor.addItem(editor.root(), DatasetEdits.IGNORED, header));
+            if (!editor.property(column, FROM_SENDER).asBoolean()) {
+                headers(column).forEach(header -> editor.addItem(editor.root(), DatasetEdits.IGNORED, header));
+            }
         }
         for (JsonNode column : editor.columns()) {
             JsonNode minimum = column.path(OPTIONS).path("minimum");

@@ -106,6 +106,12 @@ final class DatasetEdits {
                 throw new InvalidEditException(Message.of("edit.in-use").with("column", ColumnEdits.title(column)));
             }
         });
+        for (JsonNode column : editor.columns()) {
+            if (editor.property(column, ColumnEdits.FROM_SENDER).asBoolean()
+                    && editor.property(root, SENDERS).isEmpty()) {
+                throw new InvalidEditException(Message.of("edit.no-senders").with("column", ColumnEdits.title(column)));
+            }
+        }
         if (editor.property(root, PUBLISH) instanceof ObjectNode publish) {
             if (publish.has("sameKey")
                     && editor.columns()

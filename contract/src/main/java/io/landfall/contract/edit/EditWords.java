@@ -48,6 +48,7 @@ public final class EditWords {
             case ALLOWED -> Message.of("edit.label.allowed");
             case ALIASES -> Message.of("edit.label.aliases");
             case FROM_SENDER -> Message.of("edit.label.from-sender");
+            case REPLACEMENTS -> Message.of("edit.label.replacements");
             case KEY -> Message.of("edit.label.key");
             case SAME_KEY -> Message.of("edit.label.same-key");
             case DELIVERY -> Message.of("edit.label.delivery");
@@ -70,6 +71,8 @@ public final class EditWords {
             case HEADER, TITLE, FORMAT, ALLOWED, ALIASES, IGNORED_COLUMNS, INBOX_NAMES ->
                 Phrases.first(edit.texts(), MAX_NAMED);
             case MINIMUM, MAXIMUM -> Message.of("edit.limit").with("limit", edit.text());
+            case REPLACEMENTS ->
+                Phrases.first(value.valueStream().map(EditWords::replacement).toList(), MAX_NAMED);
             case REQUIRED, FROM_SENDER -> Message.of("edit.yes");
             case TYPE, SAME_KEY, UNUSUAL -> choice(edit.text());
             case KEY, DELIVERY, MONTH ->
@@ -83,6 +86,13 @@ public final class EditWords {
                         .with("time", value.path("time").asText())
                         .with("zone", value.path("zone").asText());
         };
+    }
+
+    /** An item of {@link Attribute#REPLACEMENTS}. */
+    public static Message replacement(JsonNode item) {
+        return Message.of("edit.replacement")
+                .with("text", item.path("part").asText(item.path("value").asText()))
+                .with("by", item.path("by").asText());
     }
 
     /** A type, or another of the fixed words that attributes have as values. */

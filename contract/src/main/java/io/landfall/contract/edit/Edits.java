@@ -39,6 +39,7 @@ public final class Edits {
                 case ALIASES -> columns.aliases(edit);
                 case FROM_SENDER ->
                     editor.setProperty(editor.column(edit.column()), ColumnEdits.FROM_SENDER, edit.isOn() ? true : "");
+                case REPLACEMENTS -> editor.setProperty(editor.column(edit.column()), ColumnEdits.REPLACE, edit.to());
                 case KEY -> columns.key(edit.texts());
                 case SAME_KEY -> dataset.publish("sameKey", edit.text());
                 case DELIVERY -> editor.setProperty(editor.root(), DatasetEdits.DELIVERY, edit.texts());

@@ -58,6 +58,9 @@ class EditsTest {
             {'column':'till','set':'header','to':'Касса'} | New column 'Касса'; 'Касса' · Type: text
             {'column':'item','set':'header','to':''} | The column 'item' is dropped; Columns that are left out: item
             {'set':'key','to':['item']} | Key: item; 'item' · A value is required: yes
+            {'column':'pieces','set':'replacements','to':[{'value':'?','by':''}]} | 'Штук' · Replacements: '?' → ''
+            {'set':'delivery','to':['item','day']} | What identifies a delivery: item, day
+            {'set':'unusual','to':'hold'} | If a file looks unusual: hold it until someone decides
             {'set':'same-key','to':'last'} | If two files have the same key: the newer row counts
             {'set':'month','to':''} | Monthly workbooks, by the column: no
             {'set':'senders','to':[{'name':'Юг','column':'receipt','startsWith':'Ю-'}]} | Senders: Юг
