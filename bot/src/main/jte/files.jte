@@ -68,21 +68,21 @@
   @if(files.isEmpty())
     <p class="empty">${texts.get(list.group() == FileGroup.ALL && list.dataset().isEmpty() ? "no-files" : "none-here")}</p>
   @else
-    <table class="files">
+    <table class="files arrivals">
       <thead><tr>
         <th scope="col">${texts.get("file")}</th><th scope="col">${texts.get("state")}</th><th scope="col" class="number">${texts.get("stored")}</th>
         <th scope="col" class="number">${texts.get("rejected")}</th><th scope="col">${texts.get("time")}</th>
       </tr></thead>
       <tbody>
         @for(FileView file : files)
-          <tr class="${file.state()}">
+          <tr class="${file.state()}" data-key="${file.file().key()}">
             <td><a href="/files/${file.file().key()}"><bdi>${file.file().name()}</bdi></a>@if(!file.file().dataset().equals(Layout.NO_DATASET))<small><a href="/datasets/${file.file().dataset()}">${file.dataset()}</a>@if(!file.sender().isEmpty()) · <bdi>${file.sender()}</bdi>@endif</small>@endif</td>
             <td>@template.standing(texts = texts, file = file)
               @if(dismissals.containsKey(file.file().key()))
                 @template.remedies(texts = texts, file = file, dismissed = dismissals.get(file.file().key()))
               @endif</td>
-            <td class="number">${file.rows().read() > 0 ? texts.number(file.rows().stored()) : ""}</td>
-            <td class="number">${file.rows().quarantined() > 0 ? texts.number(file.rows().quarantined()) : ""}</td>
+            <td class="number" data-label="${texts.get("stored")}">${file.rows().read() > 0 ? texts.number(file.rows().stored()) : ""}</td>
+            <td class="number" data-label="${texts.get("rejected")}">${file.rows().quarantined() > 0 ? texts.number(file.rows().quarantined()) : ""}</td>
             <td>@if(file.since().isPresent())<time datetime="${texts.iso(file.since().get())}">${texts.iso(file.since().get())}</time>@endif</td>
           </tr>
         @endfor

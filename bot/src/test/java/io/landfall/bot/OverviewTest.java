@@ -38,6 +38,8 @@ class OverviewTest {
                             "North expected 3,000.03 3 rows missing 3.00 30 rows 3,003.03 33 rows",
                             "Юг expected 5.00 1 row missing missing 70.00 10 rows 2.00 1 row 77.00 12 rows",
                             "&lt;b&gt;East&lt;/b&gt; &amp; Co");
+            assertThat(offices.commands()).isEmpty();
+            offices.lone.clock.pass(Duration.ofSeconds(10));
             offices.look();
             assertThat(offices.commands())
                     .containsExactly(new Command("attribute", Map.of("dataset", Offices.DATASET), "schedule"));

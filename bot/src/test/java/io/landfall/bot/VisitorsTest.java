@@ -13,6 +13,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -111,6 +112,13 @@ class VisitorsTest {
         assertThat(ask(viewer, "GET", "/system").statusCode()).isEqualTo(403);
         assertThat(TestDatabase.number(bot.database, "select count(*) from command_record where outcome = 'REFUSED'"))
                 .isEqualTo(3);
+        for (String path :
+                List.of(file + "/attribute", file + "/dismiss", file + "/move", "/datasets/climate-daily/excuse")) {
+            assertThat(ask(viewer, "POST", path).statusCode()).as(path).isEqualTo(403);
+        }
+        for (String path : List.of(file + "/instead/a.csv", file + "/beside/a.csv")) {
+            assertThat(ask(viewer, "PUT", path).statusCode()).as(path).isEqualTo(403);
+        }
 
         says(LoneBot.CHAT, "/people", Pattern.compile("People"));
         bot.receive(TestUpdates.press(++updates, 1, "person:7:out"));

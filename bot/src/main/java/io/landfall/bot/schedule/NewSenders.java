@@ -10,6 +10,7 @@ import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
+import java.time.Duration;
 import java.time.Instant;
 
 /** Has the stored files of a dataset attributed when its contract names other senders. */
@@ -17,6 +18,9 @@ final class NewSenders {
 
     /** Each file gets a new generation. With more files than these, a person decides when. */
     private static final int MAX_FILES = 1_000;
+
+    /** People often process the files again right after the change. That finds the senders too, and must not find the files busy. */
+    private static final Duration DELAY = Duration.ofSeconds(10);
 
     private final OutgoingEvents events;
     private final Moments moments;
@@ -35,6 +39,7 @@ final class NewSenders {
         String prefix = "senders:" + dataset + ":";
         String name = prefix + FileRef.idOf(dataset, contract.senders().all().toString());
         if (moments.find(transaction, name).isPresent()
+                || moments.first(transaction, name + ":seen", now).plus(DELAY).isAfter(now)
                 || transaction.exists("select 1 from file_count where dataset = ? and in_working > 0", dataset)) {
             return;
         }

@@ -4,6 +4,8 @@ import io.landfall.bot.database.Transaction;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -21,7 +23,8 @@ public record SenderTotals(Map<Key, Sum> cells, boolean byDates, boolean hasSums
 
     /** Copies the map. */
     public SenderTotals {
-        cells = Map.copyOf(cells);
+        // Map.copyOf probes linearly, and these keys have neighbouring hashes.
+        cells = Collections.unmodifiableMap(new HashMap<>(cells));
     }
 
     /** A sender, empty if it is unknown, and the first day of a period. */

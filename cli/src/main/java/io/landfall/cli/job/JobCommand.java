@@ -4,6 +4,7 @@ import io.landfall.cli.context.CommandContext;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.deployer.control.DatasetLookup;
 import io.landfall.deployer.control.FileLookup;
 import io.landfall.deployer.status.Installation;
@@ -65,8 +66,9 @@ public final class JobCommand implements Callable<Integer> {
                 : argument.key().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
         String label = help("label." + name, name);
         String meaning = argument.meaning().english();
-        String description =
-                help("argument." + name, Character.toUpperCase(meaning.charAt(0)) + meaning.substring(1) + ".");
+        String description = help(
+                verb.word() + "." + name,
+                help("argument." + name, Character.toUpperCase(meaning.charAt(0)) + meaning.substring(1) + "."));
         // Released spellings: a reason is always an option, and a release never is.
         if (argument.equals(Argument.RELEASE) || (required && !argument.equals(Argument.REASON))) {
             return PositionalParamSpec.builder()
@@ -97,7 +99,12 @@ public final class JobCommand implements Callable<Integer> {
             WebHdfs hdfs = installation.connections().webHdfs();
             DatasetLookup.of(hdfs, dataset.get());
             Optional<String> file = Argument.FILE_ID.in(arguments);
-            if (file.isPresent()) {
+            if (file.isPresent() && verb.recipient() == Verb.Recipient.BOT) {
+                // The bot also knows files that wait in the inbox, which the ledger does not.
+                arguments.put(
+                        Argument.FILE_ID.key(),
+                        file.filter(Argument.FILE_ID::accepts).orElse(FileRef.idOf(dataset.get(), file.get())));
+            } else if (file.isPresent()) {
                 arguments.put(Argument.FILE_ID.key(), new FileLookup(hdfs).find(dataset.get(), file.get()));
             }
         }
