@@ -67,6 +67,7 @@
     <icu4j.version>78.3</icu4j.version>
     <javalin.version>7.3.0</javalin.version>
     <jte.version>3.2.5</jte.version>
+    <uplot.version>1.6.30</uplot.version>
     <spark.version>4.2.0</spark.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <greenmail.version>2.1.8</greenmail.version>
@@ -128,6 +129,11 @@
         <groupId>gg.jte</groupId>
         <artifactId>jte-runtime</artifactId>
         <version>${jte.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>uplot</artifactId>
+        <version>${uplot.version}</version>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>

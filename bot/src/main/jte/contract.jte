@@ -14,7 +14,7 @@
 @param List<Change> history
 @param boolean saved
 @param boolean paused
-@template.layout(texts = texts, person = person, title = contract.title(), assets = List.of("editor.css", "overview.css"), content = @`
+@template.layout(texts = texts, person = person, title = contract.title(), assets = List.of("editor.css", "overview.css", "picture.js", "picture.css"), content = @`
   <p class="back"><a href="/datasets">${texts.get("datasets")}</a></p>
   <h1><bdi>${contract.title()}</bdi></h1>
   @if(saved)
@@ -35,6 +35,7 @@
     <p>${RuleWords.source(contract, texts).get()}
       @if(MessagePages.topic(contract).isPresent())<a class="senders" href="/datasets/${contract.dataset()}/messages">${texts.get("topic.newest")}</a>@endif</p>
   @endif
+  @template.picture.section(texts = texts, dataset = contract.dataset())
   <h2>${texts.get("columns")}</h2>
   @template.columns(texts = texts, values = values)
   <h2>${texts.get("history")}</h2>

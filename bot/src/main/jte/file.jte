@@ -16,10 +16,11 @@
 @param FileOptions options
 @param Optional<ShownQuestion> asked
 @param long sharing
+@param long unusual
 @param List<FileView> generations
 @param Optional<FileView> successor
 @param List<Reports.Made> reports
-@template.layout(texts = texts, person = person, title = file.file().name(), content = @`
+@template.layout(texts = texts, person = person, title = file.file().name(), assets = List.of("picture.js", "picture.css"), content = @`
   <p class="back"><a href="/">${texts.get("files")}</a></p>
   <h1><bdi>${file.file().name()}</bdi></h1>
   <p class="${file.state()}"><span class="state">${texts.get("state." + file.state())}</span> ${file.dataset()}@if(!file.sender().isEmpty()) · <bdi>${file.sender()}</bdi>@endif@if(file.bytes() > 0) · ${texts.bytes(file.bytes())}@endif</p>
@@ -28,6 +29,8 @@
     @if(sharing > 1)
       <p><a href="/questions">${texts.get("question.shared", sharing)}</a></p>
     @endif
+  @elseif(file.state().equals("unusual") && successor.isEmpty())
+    @template.unusual(texts = texts, file = file, inDataset = unusual)
   @elseif(!file.message().isEmpty())
     <p class="message">${List.of("waiting", "proposed").contains(file.state()) ? texts.get("waits-for") + " " : ""}${texts.said(file.message())}</p>
   @endif
@@ -90,7 +93,8 @@
       @endfor
     </p>
   @endif
-  @if(successor.isEmpty() && file.rows().stored() > 0 && List.of("stored", "partly").contains(file.state()))
+  @if(successor.isEmpty() && file.rows().stored() > 0 && List.of("stored", "partly", "unusual").contains(file.state()))
+    @template.picture.section(texts = texts, dataset = file.file().dataset(), file = file.file().key())
     <section data-load="/rows/${file.file().dataset()}/${file.file().fileId()}/${file.file().generation()}">
       <h2>${texts.get("rows.first")}</h2>
       <p><a href="/rows/${file.file().dataset()}/${file.file().fileId()}/${file.file().generation()}">${texts.get("show")}</a></p>
@@ -149,7 +153,7 @@
       <button class="danger" data-post="/files/${file.file().key()}/fail" data-ask="${texts.get("fail.why")}">${texts.get("fail")}</button>
     </p>
   @endif
-  @if(successor.isEmpty() && List.of("stored", "partly", "empty", "failed", "asking").contains(file.state()))
+  @if(successor.isEmpty() && List.of("stored", "partly", "unusual", "empty", "failed", "asking").contains(file.state()))
     <h2>${texts.get("actions")}</h2>
     @if(!options.senders().isEmpty() && !file.contract().isEmpty())
       @template.sender(texts = texts, file = file, names = options.senders())

@@ -35,6 +35,7 @@ import io.landfall.bot.file.OpenQuestions;
 import io.landfall.bot.file.QuestionsCommand;
 import io.landfall.bot.file.RejectsButton;
 import io.landfall.bot.file.ReportNotifier;
+import io.landfall.bot.file.UnusualButtons;
 import io.landfall.bot.file.WaitingFiles;
 import io.landfall.bot.incoming.AnswerUpdates;
 import io.landfall.bot.incoming.StoreUpdates;
@@ -55,6 +56,7 @@ import io.landfall.bot.people.PeopleCommand;
 import io.landfall.bot.people.PersonButton;
 import io.landfall.bot.person.CommandRecords;
 import io.landfall.bot.person.Persons;
+import io.landfall.bot.picture.PicturePages;
 import io.landfall.bot.report.OutboxDocuments;
 import io.landfall.bot.report.ReportCommand;
 import io.landfall.bot.report.ReportDeliveries;
@@ -205,6 +207,8 @@ final class Bot implements AutoCloseable {
                 new FileReportButton(files, reports, deliveries),
                 FileCommandButton.again(files, pending, messages),
                 FileCommandButton.include(files, pending, messages),
+                FileCommandButton.confirm(files, pending, messages),
+                new UnusualButtons(files, pending, messages),
                 new AnswerButton(files, pending, messages),
                 new AcceptButton(pending, messages),
                 new PersonButton(persons, records, messages)));
@@ -229,6 +233,7 @@ final class Bot implements AutoCloseable {
                 new OverviewPages(database, datasets, totals, new Attention(datasets), clock),
                 new DatasetPages(database, datasets, paused, hdfs, webCommands),
                 new MessagePages(hdfs, settings.kafka(), webCommands),
+                new PicturePages(settings.rows(), datasets),
                 new TablePages(settings.rows()),
                 new ReportPages(database, reports, datasets, new OutboxDocuments(settings.outbox()), webCommands),
                 new SystemPage(database, clock, settings.tools(), messages, mails, webCommands));

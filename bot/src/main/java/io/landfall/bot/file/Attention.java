@@ -44,6 +44,16 @@ public final class Attention implements OwnCommands.Handler {
                 most));
     }
 
+    /** How many stored files of a dataset look unusual. */
+    static long unusual(Transaction transaction, String dataset) {
+        return transaction
+                .first(
+                        "select count(*) from landed_file where dataset = ? and unusual and in_stored",
+                        row -> row.getLong(1),
+                        dataset)
+                .orElseThrow();
+    }
+
     /** How many files wait for an answer and were not dismissed. */
     static long asking(Transaction transaction) {
         return transaction

@@ -41,6 +41,11 @@ public final class FileCommandButton implements ButtonAction {
         return new FileCommandButton(AGAIN, Verb.REPROCESS, files, commands, messages);
     }
 
+    /** Confirms a file that looks unusual. */
+    public static ButtonAction confirm(FileStates files, PendingCommands commands, OutgoingMessages messages) {
+        return new FileCommandButton(UnusualButtons.FINE, Verb.CONFIRM, files, commands, messages);
+    }
+
     /** Lets in a file that no pattern matches. */
     public static ButtonAction include(FileStates files, PendingCommands commands, OutgoingMessages messages) {
         return new FileCommandButton(INCLUDE, Verb.INCLUDE, files, commands, messages);

@@ -6,10 +6,10 @@ import java.util.Locale;
 public enum FileGroup {
     /** All. */
     ALL("stage <> 'WENT_ON'"),
-    /** Those that someone should look at: they wait, have failed, or have rejected rows. */
+    /** Those that someone should look at: they wait, have failed, look unusual, or have rejected rows. */
     ATTENTION(
             "dismissed_in is distinct from stage and "
-                    + "(stage in ('WAITING', 'ASKING', 'FAILED') or (stage = 'SEALED' and (rows_quarantined > 0 or rows_stored = 0)))"),
+                    + "(stage in ('WAITING', 'ASKING', 'FAILED') or (stage = 'SEALED' and (unusual or rows_quarantined > 0 or rows_stored = 0)))"),
     /** Those that are being processed. */
     WORKING("stage in ('ARRIVED', 'LANDED', 'VALIDATED', 'PREPROCESSED')"),
     /** Those of which rows are stored. */

@@ -33,7 +33,7 @@ public final class FilePages implements WebFeature {
     private static final int PAGE = 50;
 
     /** States of a version that takes the place of all before it. */
-    private static final Set<String> FINAL = Set.of("stored", "partly", "empty", "withdrawn");
+    private static final Set<String> FINAL = Set.of("stored", "partly", "unusual", "empty", "withdrawn");
 
     private final Database database;
     private final FileStates files;
@@ -189,6 +189,10 @@ public final class FilePages implements WebFeature {
                                         .get(file.key())),
                                 datasets.senders(file.dataset()).names(),
                                 state.hasNoDataset() ? datasets.all() : List.of()),
+                        "unusual",
+                        state.isUnusual()
+                                ? database.inTransaction(transaction -> Attention.unusual(transaction, file.dataset()))
+                                : 0L,
                         "successor",
                         successor,
                         "file",

@@ -8,6 +8,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import java.time.Duration;
@@ -200,6 +201,11 @@ record FileState(
         if (openQuestion().isPresent() && other.file().generation() > file.generation() && !other.times.isEmpty()) {
             return with(waiting, Optional.of(other.file().generation()));
         }
+        if (isUnusual()
+                && other.file().generation() > wentOnAs.orElse(file.generation())
+                && other.rows().isPresent()) {
+            return with(waiting, Optional.of(other.file().generation()));
+        }
         boolean isTaken = waiting.isPresent()
                 && other.time(EventType.FILE_ARRIVED)
                         .filter(taken -> !taken.isBefore(waiting.get().since()))
@@ -340,6 +346,17 @@ record FileState(
         return validated.map(EventData.FileValidated::codedNotes).orElse(List.of());
     }
 
+    /** Whether it was stored although it differs a lot from earlier files. The seal says so too, as it may come before the notes. */
+    boolean isUnusual() {
+        return sealed.filter(EventData.FileSealed::unusual).isPresent()
+                || notes().stream().anyMatch(Unusual::isReason);
+    }
+
+    /** Whether it is unusual, and no newer generation has taken its place. */
+    boolean needsConfirmation() {
+        return isUnusual() && withdrawn.isEmpty() && wentOnAs.orElse(0) <= file.generation();
+    }
+
     /** Whether a stage is behind the file: its event was received, or a later one. */
     boolean passed(FileStage stage) {
         for (FileStage later : FileStage.values()) {
@@ -449,6 +466,6 @@ record FileState(
     /** A large file has thousands of parts; the message needs none of their names. */
     private static EventData.FileSealed withoutParts(EventData.FileSealed all) {
         return new EventData.FileSealed(
-                all.file(), all.rows(), all.contractVersion(), all.ledgerPath(), List.of(), List.of());
+                all.file(), all.rows(), all.contractVersion(), all.ledgerPath(), List.of(), List.of(), all.unusual());
     }
 }

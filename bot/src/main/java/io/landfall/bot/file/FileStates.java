@@ -81,8 +81,9 @@ public final class FileStates {
         RowCounts rows = state.rows().orElse(RowCounts.NONE);
         String body = new String(Json.bytes(state), StandardCharsets.UTF_8);
         int known = transaction.update(
-                "update landed_file set sender = ?, stage = ?, arrived_at = ?, finished_at = ?, rows_read = ?, rows_stored = ?,"
+                "update landed_file set unusual = ?, sender = ?, stage = ?, arrived_at = ?, finished_at = ?, rows_read = ?, rows_stored = ?,"
                         + " rows_quarantined = ?, body = ? where file_key = ?",
+                state.isUnusual(),
                 state.sender(),
                 state.standing(),
                 state.time(EventType.FILE_ARRIVED),
@@ -342,8 +343,9 @@ public final class FileStates {
 
     private static void insert(Transaction transaction, FileRef file, FileState state, RowCounts rows, String body) {
         transaction.update(
-                "insert into landed_file (sender, file_key, file_id, dataset, name, stage, arrived_at, finished_at, rows_read,"
-                        + " rows_stored, rows_quarantined, body) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                "insert into landed_file (unusual, sender, file_key, file_id, dataset, name, stage, arrived_at, finished_at, rows_read,"
+                        + " rows_stored, rows_quarantined, body) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                state.isUnusual(),
                 state.sender(),
                 file.key(),
                 file.fileId(),

@@ -8,11 +8,13 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The message of a file, made of nothing but its state: the same state always gives the same message. */
 final class FileText {
@@ -43,7 +45,15 @@ final class FileText {
         if (state.openQuestion().isPresent()) {
             return new Content.Text(text.line().say("file.asks").markup(), answerButtons(state, texts), true);
         }
-        if (state.wentOn()) {
+        if (state.isUnusual() && !state.needsConfirmation()) {
+            return Content.Text.of(
+                    text.line().say("file.went-on", state.wentOnAs().orElse(0)).markup());
+        }
+        if (state.needsConfirmation()) {
+            text.line().bold(texts.get("unusual.title")).line();
+            writeNotes(text, state.notes().stream().filter(Unusual::isReason).toList(), MOST_NOTES);
+            text.say("unusual.advice").line();
+        } else if (state.wentOn()) {
             text.line().say("file.went-on", state.wentOnAs().orElse(0)).line();
         } else if (state.corrected().isPresent()) {
             text.line();
@@ -62,9 +72,11 @@ final class FileText {
                     .say(whyNoneStored(state.sealed().orElseThrow().rows()))
                     .line();
         }
-        if (!state.notes().isEmpty()) {
+        List<Message> notes =
+                state.notes().stream().filter(note -> !Unusual.isReason(note)).toList();
+        if (!notes.isEmpty()) {
             text.line().say("notes").line();
-            writeNotes(text, state.notes(), MOST_NOTES);
+            writeNotes(text, notes, MOST_NOTES);
         }
         state.failed()
                 .filter(failure -> state.sealed().isEmpty() && !state.wentOn())
@@ -91,6 +103,9 @@ final class FileText {
     static String mark(FileState state) {
         if (state.withdrawn().isPresent()) {
             return "🚫";
+        }
+        if (state.isUnusual()) {
+            return state.needsConfirmation() ? "⚠️" : "➡️";
         }
         if (state.sealed().isPresent()) {
             return state.hasNoStoredRow() ? "⚠️" : "✅";
@@ -207,9 +222,9 @@ final class FileText {
         return rows.skipped() == 0 ? "file.no-rows.rejected" : "file.no-rows.both";
     }
 
-    /** The button that brings its question, and those that take its answers back. */
+    /** The button that brings its question, those that end a doubt, and those that take its answers back. */
     static List<List<Button>> answerButtons(FileState state, Texts texts) {
-        List<List<Button>> buttons = new ArrayList<>();
+        List<List<Button>> buttons = new ArrayList<>(UnusualButtons.of(state, texts));
         if (state.openQuestion().isPresent()) {
             buttons.add(List.of(new Button(
                     texts.get("file.answer"),
@@ -256,6 +271,8 @@ final class FileText {
                     texts.get("reprocess"),
                     FileCommandButton.AGAIN + ":" + state.file().key()));
         }
-        return again.isEmpty() ? List.of(row) : List.of(row, again);
+        return Stream.concat(UnusualButtons.of(state, texts).stream(), Stream.of(row, again))
+                .filter(some -> !some.isEmpty())
+                .toList();
     }
 }

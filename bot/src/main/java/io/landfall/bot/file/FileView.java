@@ -7,6 +7,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param file the generation
  * @param state a word for what became of it: {@code waiting}, {@code asking}, {@code proposed}, {@code working}, {@code stored}, {@code
- *     partly}, {@code empty}, {@code failed}, {@code duplicate}, {@code corrected}, {@code ended} or {@code withdrawn}
+ *     partly}, {@code unusual}, {@code empty}, {@code failed}, {@code duplicate}, {@code corrected}, {@code ended} or {@code withdrawn}
  * @param since when its newest stage was reached, if it was
  * @param dataset what people call its dataset
  * @param sender whose it is; empty if unknown
@@ -35,6 +36,7 @@ import java.util.stream.Stream;
  * @param content SHA-256 of the file; empty if unknown
  * @param contract version of the contract that it was sealed under; empty if it is not sealed
  * @param notes what its sender should know
+ * @param unusual why it looks unusual
  * @param reading how it was read
  */
 public record FileView(
@@ -52,6 +54,7 @@ public record FileView(
         String content,
         String contract,
         List<Message> notes,
+        List<Message> unusual,
         FileReading reading) {
 
     /** A stage and when it was done; its name is a key of the pages' texts. */
@@ -87,7 +90,8 @@ public record FileView(
                 state.firstRejects(),
                 state.landed().map(EventData.FileLanded::sha256).orElse(""),
                 state.sealed().map(EventData.FileSealed::contractVersion).orElse(""),
-                state.notes(),
+                state.notes().stream().filter(note -> !Unusual.isReason(note)).toList(),
+                reasons(state),
                 state.reading().orElse(new FileReading(List.of(), false)));
     }
 
@@ -119,6 +123,9 @@ public record FileView(
         if (state.withdrawn().isPresent()) {
             return "withdrawn";
         }
+        if (state.sealed().isPresent() && state.isUnusual()) {
+            return "unusual";
+        }
         if (state.sealed().isPresent()) {
             boolean clean = state.rows().orElse(RowCounts.NONE).quarantined() == 0;
             return state.hasNoStoredRow() ? "empty" : clean ? "stored" : "partly";
@@ -147,6 +154,10 @@ public record FileView(
                 .or(() -> state.failed().map(EventData.FileFailed::coded))
                 .or(() -> state.corrected().map(corrected -> Message.all(corrected.codedNotes())))
                 .or(() -> state.waitsFor().filter(any -> state.waitEnd().isEmpty()))
-                .orElse(Message.NONE);
+                .orElseGet(() -> Message.all(reasons(state)));
+    }
+
+    private static List<Message> reasons(FileState state) {
+        return state.notes().stream().filter(Unusual::isReason).toList();
     }
 }

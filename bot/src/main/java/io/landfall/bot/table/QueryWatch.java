@@ -10,13 +10,13 @@ import java.time.Duration;
 import org.postgresql.PGConnection;
 
 /** Cancels the queries of a database connection when the client that asked for them has left. */
-final class QueryWatch {
+public final class QueryWatch {
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
     private QueryWatch() {}
 
     /** Watches until the worker is closed. It repeats the request, since PostgreSQL ignores one between two fetches. */
-    static BackgroundWorker start(Connection database, ClientConnection client) {
+    public static BackgroundWorker start(Connection database, ClientConnection client) {
         return BackgroundWorker.start("watch-query", new Signal(), () -> {
             try {
                 if (client.isClosed()) {

@@ -5,6 +5,8 @@ import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Unusual;
+import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -110,6 +112,10 @@ public final class LedgerReader {
                     .max(Map.Entry.comparingByValue())
                     .map(rule -> "none of its rows is stored; most broke the rule " + rule.getKey())
                     .orElse("none of its rows is stored"));
+        }
+        if (!Unusual.of(entry).isEmpty()) {
+            return Optional.of("it looks unusual, so confirm or withdraw it: "
+                    + Message.all(Unusual.of(entry)).english());
         }
         return entry.failure()
                 .map(LedgerEntry.Failure::message)

@@ -1,0 +1,42 @@
+@import io.landfall.bot.picture.ChartOptions
+@import io.landfall.bot.picture.Field
+@import io.landfall.bot.picture.PictureFrame
+@import io.landfall.bot.text.Texts
+@import java.util.Map
+@import java.util.Optional
+@param Texts texts
+@param PictureFrame frame
+@param ChartOptions options
+@template.picture.frame(texts = texts, frame = frame, content = @`
+  @template.picture.picker(texts = texts, name = "channel", title = texts.get("picture.channels"),
+      choices = options.channels().stream().map(channel -> Map.entry(channel.name(), channel.title())).toList())
+  @if(options.category().isPresent())
+    @template.picture.picker(texts = texts, name = "line", title = options.category().get().title(),
+        choices = options.values().stream().map(value -> Map.entry(value, value.isBlank() ? texts.get("picture.empty") : value)).toList())
+  @endif
+  <div class="controls">
+    @if(!options.categories().isEmpty())
+      <label>${texts.get("picture.lines")}
+        <select id="picture-lines" name="lines">
+          <option value="">${texts.get("picture.one-line")}</option>
+          @for(Field field : options.categories())
+            <option value="${field.name()}" selected="${options.category().equals(Optional.of(field))}">${field.title()}</option>
+          @endfor
+        </select>
+      </label>
+    @endif
+    <div class="zoom">
+      <button type="button" data-zoom="earlier" aria-label="${texts.get("picture.earlier")}">←</button>
+      <button type="button" data-zoom="in" aria-label="${texts.get("picture.in")}">+</button>
+      <button type="button" data-zoom="out" aria-label="${texts.get("picture.out")}">−</button>
+      <button type="button" data-zoom="later" aria-label="${texts.get("picture.later")}">→</button>
+      <button type="button" data-zoom="whole">${texts.get("picture.whole")}</button>
+    </div>
+  </div>
+  <div class="chart" data-axis="${options.axis().kind().name()}" data-title="${options.axis().title()}" data-pick="${texts.get("picture.pick")}"
+      data-no-values="${texts.get("picture.no-values")}" data-rejected="${texts.get("picture.rejected")}" data-first-line="${texts.get("picture.first-line")}">
+    <p class="readout"><span class="span"></span> <span class="marks"></span></p>
+    <div class="panels"></div>
+  </div>
+  <p class="hint">${texts.get("picture.hint")}</p>
+`)

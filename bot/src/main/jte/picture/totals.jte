@@ -1,0 +1,53 @@
+@import io.landfall.bot.picture.Field
+@import io.landfall.bot.picture.PictureFrame
+@import io.landfall.bot.picture.Totals
+@import io.landfall.bot.text.Texts
+@import java.time.YearMonth
+@import java.util.Optional
+@param Texts texts
+@param PictureFrame frame
+@param Totals totals
+@template.picture.frame(texts = texts, frame = frame, content = @`
+  <div class="controls">
+    @if(!totals.numbers().isEmpty())
+      <label>${texts.get("picture.sum")}
+        <select id="picture-sum" name="sum">
+          <option value="">${texts.get("picture.rows")}</option>
+          @for(Field field : totals.numbers())
+            <option value="${field.name()}" selected="${totals.number().equals(Optional.of(field))}">${field.title()}</option>
+          @endfor
+        </select>
+      </label>
+    @endif
+    @if(totals.categories().size() > 1)
+      <label>${texts.get("picture.by")}
+        <select id="picture-by" name="by">
+          @for(Field field : totals.categories())
+            <option value="${field.name()}" selected="${totals.category().equals(Optional.of(field))}">${field.title()}</option>
+          @endfor
+        </select>
+      </label>
+    @endif
+    @if(totals.category().isPresent() && totals.byMonth().filter(months -> months.shown().size() > 1).isPresent())
+      <label>${texts.get("picture.categories-in")}
+        <select id="picture-month" name="month">
+          <option value="">${texts.get("picture.all-months")}</option>
+          @for(Totals.Bar month : totals.byMonth().get().shown())
+            @if(!month.label().isEmpty())
+              <option value="${month.label()}" selected="${month.label().equals(totals.month())}">${texts.month(YearMonth.parse(month.label()))}</option>
+            @endif
+          @endfor
+        </select>
+      </label>
+    @endif
+  </div>
+  <div class="sums">
+    @if(totals.byMonth().isPresent())
+      @template.picture.bars(texts = texts, title = texts.get("picture.month"), number = totals.number(), bars = totals.byMonth().get(), areMonths = true)
+    @endif
+    @if(totals.byCategory().isPresent())
+      @template.picture.bars(texts = texts, title = totals.category().map(Field::title).orElse(texts.get("picture.by")),
+          number = totals.number(), bars = totals.byCategory().get(), areMonths = false)
+    @endif
+  </div>
+`)

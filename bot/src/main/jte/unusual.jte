@@ -1,0 +1,23 @@
+@import io.landfall.bot.file.FileView
+@import io.landfall.bot.text.Texts
+@param Texts texts
+@param FileView file
+@param long inDataset = 1L
+<div class="question" id="unusual-${file.file().key()}">
+  <p class="text"><b>${texts.get("unusual.title")}</b></p>
+  <ul>
+    @for(var reason : file.unusual())
+      <li class="text"><bdi>${texts.said(reason)}</bdi></li>
+    @endfor
+  </ul>
+  <p>${texts.get("unusual.advice")}</p>
+  <div class="actions">
+    <button data-post="/files/${file.file().key()}/confirm" data-then="/?dataset=${file.file().dataset()}">${texts.get("unusual.confirm")}</button>
+    <button class="danger" data-post="/files/${file.file().key()}/withdraw" data-ask="${texts.get("withdraw.why")}">${texts.get("withdraw")}</button>
+    @if(inDataset > 1)
+      <form class="senders" data-send="/datasets/${file.file().dataset()}/confirm" data-then="/?dataset=${file.file().dataset()}">
+        <button name="allFiles" value="true">${texts.get("unusual.confirm-all", inDataset)}</button>
+      </form>
+    @endif
+  </div>
+</div>
