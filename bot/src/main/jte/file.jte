@@ -23,7 +23,7 @@
 @template.layout(texts = texts, person = person, title = file.file().name(), assets = List.of("picture.js", "picture.css"), content = @`
   <p class="back"><a href="/">${texts.get("files")}</a></p>
   <h1><bdi>${file.file().name()}</bdi></h1>
-  <p class="${file.state()}"><span class="state">${texts.get("state." + file.state())}</span> ${file.dataset()}@if(!file.sender().isEmpty()) · <bdi>${file.sender()}</bdi>@endif@if(file.bytes() > 0) · ${texts.bytes(file.bytes())}@endif</p>
+  <p class="${file.state()}"><span class="state">${file.label(texts)}</span> ${file.dataset()}@if(!file.sender().isEmpty()) · <bdi>${file.sender()}</bdi>@endif@if(file.bytes() > 0) · ${texts.bytes(file.bytes())}@endif</p>
   @if(asked.isPresent())
     @template.question(texts = texts, asked = asked.get())
     @if(sharing > 1)
@@ -39,6 +39,12 @@
   @endif
   @if(successor.isPresent())
     <p class="message"><a href="/files/${successor.get().file().key()}">${texts.get("successor", successor.get().file().generation())}</a></p>
+  @endif
+  @if(successor.isEmpty() && file.replacedBy().isPresent())
+    <div class="actions">
+      @template.replace(file = file, other = file.replacedBy().get(), label = texts.get("replace.undo"))
+      <button class="danger" data-post="/files/${file.file().key()}/withdraw" data-ask="${texts.get("withdraw.why")}">${texts.get("withdraw")}</button>
+    </div>
   @endif
   @if(file.state().equals("proposed"))
     <p class="actions">
@@ -137,7 +143,7 @@
           !{FileView other = generations.get(i);}
           <tr class="${other.state()}">
             <td><a href="/files/${other.file().key()}" aria-current="${other.file().equals(file.file()) ? "page" : "false"}">${other.file().generation()}</a></td>
-            <td><span class="state">${texts.get("state." + other.state())}</span></td>
+            <td><span class="state">${other.label(texts)}</span></td>
             <td>@if(other.since().isPresent())<time datetime="${texts.iso(other.since().get())}">${texts.iso(other.since().get())}</time>@endif</td>
             <td class="number">${other.rows().read() > 0 ? texts.number(other.rows().stored()) : ""}</td>
             <td class="number">${other.rows().read() > 0 ? texts.number(other.rows().quarantined()) : ""}</td>

@@ -7,7 +7,8 @@
 @param ShownQuestion asked
 <div class="question">
   <p class="text"><bdi>${texts.said(asked.question().text())}</bdi></p>
-  <div class="choices">
+  !{boolean isDifference = asked.question().kind() == Question.Kind.REPLACES;}
+  <div class="choices${isDifference ? " difference" : ""}">
     @for(int place = 0; place < asked.question().choices().size(); place++)
       !{Question.Choice choice = asked.question().choices().get(place);}
       <div class="choice" role="group" aria-label="${texts.said(choice.label())}">
@@ -18,11 +19,12 @@
               <thead><tr>@for(String column : choice.columns())<th scope="col"><bdi>${column}</bdi></th>@endfor</tr></thead>
               <tbody>
                 @for(List<String> row : choice.rows())
-                  <tr>@for(String value : row)<td><bdi>${value}</bdi></td>@endfor</tr>
+                  <tr>@for(String value : row)<td>!{String[] both = value.split(" → ", -1);}@if(isDifference && both.length == 2)<del><bdi>${texts.cell(both[0])}</bdi></del> <ins><bdi>${texts.cell(both[1])}</bdi></ins>@else<bdi>${value}</bdi>@endif</td>@endfor</tr>
                 @endfor
               </tbody>
             </table>
           </div>
+          @if(isDifference)<small>${texts.get("replace.legend")}</small>@endif
         @endif
         <p class="actions">
           <button class="${choice.value().equals(Question.REFUSE) ? "danger" : "main"}" data-post="/files/${asked.file().key()}/answer/${asked.action(place, false)}">${texts.get("question.choose", asked.count())}</button>

@@ -3,9 +3,9 @@
 @import java.util.List
 @param Texts texts
 @param FileView file
-<span class="state">${texts.get("state." + file.state())}</span>
+<span class="state">${file.label(texts)}</span>
 @if(file.state().equals("waiting"))
   <small>${texts.get("waits-for")} <bdi>${texts.said(file.message())}</bdi></small>
-@elseif(List.of("failed", "asking", "unusual").contains(file.state()))
+@elseif(List.of("failed", "asking", "unusual").contains(file.state()) || file.replacedBy().isPresent())
   <small><bdi>${texts.said(file.message())}</bdi></small>
 @endif

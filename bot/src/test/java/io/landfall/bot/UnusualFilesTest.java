@@ -133,4 +133,32 @@ class UnusualFilesTest {
             browser.await("tr.stored", "may.csv");
         }
     }
+
+    @Test
+    void aFileThatRepeatsAnotherReplacesItByAClickWhichCanBeUndone() throws Exception {
+        try (Browser browser = Browser.start(folder.resolve("profile"), false);
+                NameNodeStub hdfs = new NameNodeStub();
+                LoneBot bot = new LoneBot(folder, hdfs.address());
+                WebServer server = bot.bot.pages(0)) {
+            hdfs.write(Layout.sample(FILE), new TableSample(List.of(), List.of(), 0));
+            bot.take(stored(FILE, List.of(Message.of("unusual.repeats").with("file", "<b>\"first\".csv"))));
+            browser.driver().get("http://127.0.0.1:" + server.port() + "/");
+            browser.await("tr.unusual a", "See the difference").click();
+            browser.await("button", "Replace the earlier file").click();
+            assertThat(command(bot).arguments())
+                    .containsEntry("other", "<b>\"first\".csv")
+                    .containsEntry("fileId", FILE.fileId());
+
+            bot.take(List.of(StageEvent.ofFile(
+                    CONFIRMED,
+                    TestEvents.BEGIN.plusSeconds(60),
+                    new EventData.FileWithdrawn(
+                            CONFIRMED, Message.of("replace.replaced").with("file", "third.csv"), TestEvents.BEGIN))));
+            browser.await("tr.withdrawn", "replaced by «third.csv»");
+            browser.await("tr.withdrawn a").click();
+            browser.await("button", "Undo the replacement").click();
+            assertThat(command(bot).arguments()).containsEntry("other", "third.csv");
+            assertThat(needingAttention(bot)).isZero();
+        }
+    }
 }

@@ -8,6 +8,7 @@ import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
@@ -61,6 +62,8 @@ class ReplacementTest {
                         "overwritten",
                         ASK,
                         "released",
+                        "",
+                        "confirmed",
                         "",
                         "delivered",
                         DELIVERY,
@@ -205,11 +208,22 @@ class ReplacementTest {
         command("replace", "released", "fixed.csv", Map.of("other", "march.csv"));
         LedgerEntry sealed = job.closed("released", "fixed.csv", 3);
         assertThat(sealed.notes()).startsWith("it replaces «march.csv»");
+        assertThat(Unusual.of(sealed)).isEmpty();
 
         hdfs.delete(sealed.replaces().get(0).path());
         assertThat(counting("released"))
                 .as("as after a crash that follows the first write")
                 .containsExactly("fixed.csv");
+    }
+
+    @Test
+    void confirmingEndsTheWarningAndKeepsBoth() throws Exception {
+        send("confirmed", "march.csv", sales("north", 3, 10));
+        assertThat(Unusual.of(send("confirmed", "more.csv", corrected()))).hasSize(1);
+        command("confirm", "confirmed", "more.csv", Map.of());
+
+        assertThat(Unusual.of(job.closed("confirmed", "more.csv", 2))).isEmpty();
+        assertThat(counting("confirmed")).containsExactly("march.csv", "more.csv");
     }
 
     @Test

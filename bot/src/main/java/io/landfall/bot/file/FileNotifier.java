@@ -106,7 +106,10 @@ public final class FileNotifier implements EventReaction {
                             eraseAfter,
                             texts));
             if (state.withdrawn().isPresent()) {
-                messages.changeAnswers(transaction, key, Content.Text.of(texts.get("file.withdrawn")));
+                messages.changeAnswers(
+                        transaction,
+                        key,
+                        Content.Text.of(texts.get(state.isReplaced() ? "replace.kept" : "file.withdrawn")));
             }
         }
     }

@@ -204,7 +204,7 @@ public final class FilePages implements WebFeature {
     }
 
     private String remark(FileState state, Texts texts) {
-        return state.withdrawn().isPresent()
+        return state.withdrawn().isPresent() && !state.isReplaced()
                 ? FileText.erasure(eraseAfter, texts)
                 : state.waitEnd().map(end -> texts.get(end.textKey())).orElse("");
     }

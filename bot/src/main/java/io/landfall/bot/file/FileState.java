@@ -1,5 +1,6 @@
 package io.landfall.bot.file;
 
+import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
@@ -289,6 +290,11 @@ record FileState(
     /** The question whose answer it waits for. */
     Optional<Question> openQuestion() {
         return question().filter(any -> !wentOn());
+    }
+
+    /** Whether it is withdrawn because another file took its place; nothing of it is erased then. */
+    boolean isReplaced() {
+        return withdrawn.flatMap(by -> Replacing.successor(by.coded())).isPresent();
     }
 
     /** Who sent it, if that is known. */

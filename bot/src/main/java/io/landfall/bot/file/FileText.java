@@ -36,7 +36,9 @@ final class FileText {
         writeTitle(text, state, dataset, texts);
         if (state.withdrawn().isPresent()) {
             text.line().sentence(state.withdrawn().get().coded()).line();
-            return Content.Text.of(text.text(erasure(eraseAfter, texts)).markup());
+            return Content.Text.of(
+                    text.text(state.isReplaced() ? texts.get("replace.kept") : erasure(eraseAfter, texts))
+                            .markup());
         }
         if (state.waitEnd().isPresent()) {
             return Content.Text.of(
@@ -102,7 +104,7 @@ final class FileText {
     /** The mark of a file in lists. */
     static String mark(FileState state) {
         if (state.withdrawn().isPresent()) {
-            return "🚫";
+            return state.isReplaced() ? "➡️" : "🚫";
         }
         if (state.isUnusual()) {
             return state.needsConfirmation() ? "⚠️" : "➡️";

@@ -2,6 +2,7 @@ package io.landfall.bot.file;
 
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.FileReading;
@@ -93,6 +94,16 @@ public record FileView(
                 state.notes().stream().filter(note -> !Unusual.isReason(note)).toList(),
                 reasons(state),
                 state.reading().orElse(new FileReading(List.of(), false)));
+    }
+
+    /** The name of the file that replaced it. */
+    public Optional<String> replacedBy() {
+        return Replacing.successor(message);
+    }
+
+    /** Its state in words. */
+    public String label(Texts texts) {
+        return texts.get(replacedBy().isPresent() ? "replace.state" : "state." + state);
     }
 
     /** What is different from the version before, in words. */

@@ -86,7 +86,7 @@ public final class FilesCommand implements BotCommand, ButtonAction {
                                 : datasets.title(state.file().dataset()))
                 .text(" · ");
         if (state.withdrawn().isPresent()) {
-            text.say("files.withdrawn");
+            text.say(state.isReplaced() ? "replace.state" : "files.withdrawn");
         } else if (state.sealed().isPresent()) {
             writeRows(text, state.sealed().get().rows());
         } else if (state.isDuplicate()) {

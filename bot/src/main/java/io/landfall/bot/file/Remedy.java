@@ -1,12 +1,14 @@
 package io.landfall.bot.file;
 
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import java.util.List;
 
 /** An action that ends the need for attention of a file. */
 public enum Remedy {
+    COMPARE(Way.LINK, "/files/{key}", true),
     ANSWER(Way.LINK, "/files/{key}", true),
     CORRECT_ROWS(Way.LINK, "/rejects/{dataset}/{id}", true),
     REVIEW_PROPOSAL(Way.LINK, "/datasets/{dataset}", true),
@@ -40,6 +42,11 @@ public enum Remedy {
 
     /** Those of a file, the likeliest first. */
     public static List<Remedy> of(FileView file) {
+        if (file.state().equals("unusual")
+                && file.unusual().stream()
+                        .anyMatch(reason -> Replacing.resembled(reason).isPresent())) {
+            return List.of(COMPARE);
+        }
         boolean hasRejects = file.rows().quarantined() > 0;
         List<Remedy> all = switch (file.state()) {
             case "asking" -> List.of(ANSWER);

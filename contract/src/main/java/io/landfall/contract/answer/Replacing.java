@@ -49,7 +49,7 @@ public final class Replacing {
 
     /** The name of the file that a note warns of: both count, and share most of their rows. */
     public static Optional<String> resembled(Message note) {
-        return named(note, "replace.both-count");
+        return named(note, "unusual.repeats");
     }
 
     private static Optional<String> named(Message message, String code) {

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 
 class CommandReaderTest {
     private static final Instant RECEIVED = Instant.parse("2026-04-17T09:30:12Z");
-    private static final List<String> PARTS = List.of(StageEvent.FLINK_JOB, StageEvent.REPORT_JOB, StageEvent.DEPLOYER);
+    private static final List<String> PARTS =
+            List.of(StageEvent.FLINK_JOB, StageEvent.REPORT_JOB, StageEvent.DEPLOYER, StageEvent.BOT);
 
     /** For each argument values that it takes, and after the null some that it does not. */
     private static final Map<String, List<String>> VALUES = new TreeMap<>(Map.ofEntries(
@@ -113,7 +114,7 @@ class CommandReaderTest {
                 .isEqualTo("the last day 2024-02-01 lies before the first day 2024-02-02");
         assertThat(refusal(StageEvent.FLINK_JOB, "{\"verb\":{}}")).startsWith("arguments must be an object");
         assertThat(refusal(StageEvent.FLINK_JOB, "{\"verb\":null,\"arguments\":{}}"))
-                .startsWith("verb must name a command; there are accept, answer, check, fail, ");
+                .startsWith("verb must name a command; there are accept, answer, ");
         assertThat(refusal(StageEvent.FLINK_JOB, "\u0000\uFFFD no JSON")).startsWith("arguments must be an object");
         assertThat(refusal(
                         StageEvent.FLINK_JOB,

@@ -49,8 +49,7 @@ record Comparison(
 
     /** The notes of a file that counts beside the earlier one. */
     List<Message> warning() {
-        return notes(
-                Message.of("replace.both-count").with("file", earlier.file().name()));
+        return notes(Message.of("unusual.repeats").with("file", earlier.file().name()));
     }
 
     /** The notes of a file that replaced the earlier one. */

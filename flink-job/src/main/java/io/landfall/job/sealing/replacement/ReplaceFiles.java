@@ -9,6 +9,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Successor;
+import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.hdfs.Hdfs;
@@ -105,7 +106,9 @@ final class ReplaceFiles {
         List<Match> others = matches.stream()
                 .filter(match -> !isAdded
                         && !replaced.contains(match.entry())
-                        && counting.map(known -> warnsOf(known, match.entry())).orElse(true))
+                        && counting.map(known -> warnsOf(known, match.entry())
+                                        && !Unusual.answer(file).equals(Unusual.FINE))
+                                .orElse(true))
                 .toList();
         Optional<Comparison> repeated = repeated(file, others, keysIdentify(matches));
         if (repeated.isPresent() && counting.isEmpty() && contract.reading().mode() == Mode.ASK) {
@@ -124,7 +127,9 @@ final class ReplaceFiles {
             end.ifPresent(ended::add);
             notes.addAll(end.isPresent() ? comparison.receipt() : comparison.warning());
         }
-        notes.addAll(file.codedNotes());
+        file.codedNotes().stream()
+                .filter(note -> Replacing.resembled(note).isEmpty())
+                .forEach(notes::add);
         // These answers act once. Later generations must not repeat a replacement that was undone meanwhile.
         Map<String, String> lasting = new TreeMap<>(file.answers());
         lasting.keySet().removeIf(question -> Replacing.other(question).isPresent());
