@@ -183,6 +183,22 @@ class CorrectManyRowsTest {
                 .contains("this file only");
     }
 
+    @ParameterizedTest
+    @CsvSource({"32.03.25", "31.04.25", "30.02.25", "00.03.25"})
+    void rejectsADayThatDoesNotExistInsteadOfReadingTheYearFirst(String day) throws IOException {
+        RejectedRecords file = csv("Б1;05.03.25;4\nБ2;" + day + ";5\n");
+        assertThat(stored(file))
+                .containsExactly("А1|2025-03-21|1", "А2|2025-03-22|2", "Б1|2025-03-05|4", "Я1|2025-03-23|3");
+        assertThat(stored(after(file, replace("day", day, "02.03.25")))).contains("Б2|2025-03-02|5");
+    }
+
+    @Test
+    void stillReadsTheYearFirstWhereTheDatesShowIt() throws IOException {
+        assertThat(Reading.of(ORDERS, "Номер;Дата;Штук\nА;99.12.30;1\nБ;01.01.05;1\nВ;01.01.17;1\nГ;01.01.28;1\n")
+                        .rows())
+                .contains("А|1999-12-30|1", "Г|2001-01-28|1");
+    }
+
     @Test
     void refusesWhatMendsNothing() throws IOException {
         RejectedRecords file = csv("Б1;21.03.25;пять\n");

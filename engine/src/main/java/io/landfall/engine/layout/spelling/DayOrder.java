@@ -33,7 +33,7 @@ public final class DayOrder {
     public DayOrder(List<TimeEvidence> columns, String scope, Decisions decisions) {
         columns.stream()
                 .filter(column -> !column.hasDots())
-                .map(column -> column.orders(Optional.empty()))
+                .map(column -> column.withoutTypingErrors().orders(Optional.empty()))
                 .filter(orders -> orders.size() == 1)
                 .forEach(ofFile::addAll);
         this.scope = scope;
@@ -56,8 +56,9 @@ public final class DayOrder {
      *
      * @param declared empty if the declaration does not hold for these values
      */
-    public Optional<DateOrder> of(TimeEvidence column, String header, Optional<DateOrder> declared)
+    public Optional<DateOrder> of(TimeEvidence seen, String header, Optional<DateOrder> declared)
             throws UnreadableFileException {
+        TimeEvidence column = declared.equals(Optional.of(DateOrder.YMD)) ? seen : seen.withoutTypingErrors();
         if (!column.needsOrder()) {
             return Optional.empty();
         }

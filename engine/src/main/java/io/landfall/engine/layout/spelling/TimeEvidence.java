@@ -53,6 +53,28 @@ public final class TimeEvidence {
                 .toList();
     }
 
+    /**
+     * The same without a few days that don't exist, such as 31.04.26. They would prove that the year comes first,
+     * although all other dates lie much closer together with the year last.
+     */
+    TimeEvidence withoutTypingErrors() {
+        TimeEvidence others = new TimeEvidence();
+        open.forEach((date, text) -> {
+            if (Stream.of(DateOrder.DMY, DateOrder.MDY)
+                    .anyMatch(
+                            order -> date.day(order, WrittenTime.ANY_FIRST_YEAR).isPresent())) {
+                others.open.put(date, text);
+            }
+        });
+        int errors = open.size() - others.open.size();
+        boolean areErrors = errors > 0
+                && errors <= Math.max(1, open.size() / 4)
+                && others.needsOrder()
+                && others.orders(Optional.empty()).stream()
+                        .anyMatch(order -> order != DateOrder.YMD && 2 * others.span(order) < span(DateOrder.YMD));
+        return areErrors ? others : this;
+    }
+
     boolean needsOrder() {
         return !open.isEmpty();
     }
