@@ -8,13 +8,13 @@
 @param Cause cause
 !{gg.jte.Content lasting = @`<label class="senders"><input type="checkbox" name="lasting" value="true"> ${texts.get("rejects.lasting")}</label>`;}
 <section class="cause" data-key="${cause.column()}:${cause.rule()}:${cause.proposals().size()}">
-  <h2>@if(!cause.title().isEmpty())<bdi>${cause.title()}</bdi>: @endif${texts.name("rule", cause.rule())}
+  <h2>@if(!cause.title().isEmpty())<bdi>${cause.title()}</bdi> – @endif${texts.name("rule", cause.rule())}
     <a href="${view.rowsOf(cause, Optional.empty())}">${texts.get("rejects.rows", cause.rows())}</a></h2>
   <p class="hint"><bdi>${texts.said(cause.example())}</bdi></p>
   @for(var proposal : cause.proposals())
     !{Replacement proposed = proposal.replacement();}
     <form class="proposal" data-send="${view.substitute(proposed)}">
-      <p><code>${proposed.text()}</code> → @if(proposed.by().isEmpty())<i>${texts.get("rejects.nothing")}</i>@else<code>${proposed.by()}</code>@endif
+      <p>@if(RejectsView.addsDigits(proposed))${texts.get("rejects.letter")} @endif<code>${proposed.text()}</code> → @if(proposed.by().isEmpty())<i>${texts.get("rejects.nothing")}</i>@else<code>${proposed.by()}</code>@endif
         @if(proposed.part())<small>${texts.get("rejects.example")} <bdi>${proposal.example()}</bdi> → <bdi>${proposed.applyTo(proposal.example()).orElseThrow()}</bdi></small>@endif</p>
       ${lasting}
       <button class="main senders">${texts.get("rejects.replace.in", proposal.rows())}</button>

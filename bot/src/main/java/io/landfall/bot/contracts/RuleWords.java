@@ -53,6 +53,9 @@ public final class RuleWords {
             column.maximumFrom().ifPresent(key -> rules.add(texts.get("must.maximum", key)));
         }
         column.pattern().ifPresent(pattern -> rules.add(texts.get("must.pattern", pattern)));
+        contract.reading().replacements().stream()
+                .filter(each -> each.column().equals(column.name()))
+                .forEach(each -> rules.add(texts.said(each.inWords(column.title()))));
         if (!column.allowed().isEmpty()) {
             List<String> allowed = column.allowed();
             String named = String.join(", ", allowed.subList(0, Math.min(MOST_NAMED, allowed.size())));

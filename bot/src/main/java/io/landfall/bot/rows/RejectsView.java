@@ -94,6 +94,12 @@ public record RejectsView(RejectedRows found, RejectOverview overview, String et
                 : new Line(row, new RowPlace("", line), row.coded(), cells, folded);
     }
 
+    /** Whether a proposal puts digits in place of letters, which look almost the same. */
+    public static boolean addsDigits(Replacement proposed) {
+        return proposed.by().chars().filter(Character::isDigit).count()
+                > proposed.text().chars().filter(Character::isDigit).count();
+    }
+
     /** The address of the page. */
     public String path() {
         return "/rejects/" + found.file().dataset() + "/" + found.file().fileId();

@@ -8,7 +8,10 @@
       document.getElementById("correct").disabled = !form.querySelector(".changed");
     }
   };
-  document.addEventListener("input", markChanges);
+  document.addEventListener("input", () => {
+    tell(""); // it would cover the button
+    markChanges();
+  });
   document.addEventListener("renewed", markChanges);
 
   document.addEventListener("formdata", (event) => {

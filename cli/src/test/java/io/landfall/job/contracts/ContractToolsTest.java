@@ -258,7 +258,7 @@ class ContractToolsTest {
                         "    1: a.csv, line 2: 'pressure': 1.5 is less than the minimum 2",
                         "  1 would no longer be rejected",
                         "    1: a.csv, line 4: 'pressure': 3.5 is more than the maximum 3",
-                        "  1 would get other values, first a.csv, row 2");
+                        "  1 would get other values, first a.csv, row 3");
     }
 
     private static String contract(String options, int factor) {

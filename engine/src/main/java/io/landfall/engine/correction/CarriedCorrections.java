@@ -159,7 +159,7 @@ public record CarriedCorrections(Corrections corrections, List<Message> notes) {
         for (Replacement each : made.replacements()) {
             if (meanings(each, before).containsAll(meanings(each, now))) {
                 kept.add(each);
-            } else {
+            } else if (!now.contract().reading().replacements().contains(each)) {
                 notes.add(Message.of("correction.replacement-lost")
                         .with("replacement", each.inWords(now.contract().titleOf(each.column()))));
             }

@@ -10,6 +10,8 @@ import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.inspection.LocalInspection;
+import io.landfall.engine.manifest.LandedFile;
+import io.landfall.engine.parsing.LocalRows;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.validation.RejectedRow;
 import io.landfall.format.source.UnreadableFileException;
@@ -20,7 +22,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** What another contract would change for files that have landed. Stores and publishes nothing. */
 public final class ContractEffects {
@@ -140,17 +144,14 @@ public final class ContractEffects {
                                 entry.layout())
                         .withSender(entry.sender()),
                 common);
-        StoredRows next = StoredRows.of(
+        LandedFile landed = file.landed(
                 contract,
-                file,
-                file.landed(
-                        contract,
-                        new InspectContent(
-                                        contract,
-                                        Long.MAX_VALUE,
-                                        entry.layout().map(TableLayout::answers).orElse(Map.of()))
-                                .inspect(file.original())),
-                common);
+                new InspectContent(
+                                contract,
+                                Long.MAX_VALUE,
+                                entry.layout().map(TableLayout::answers).orElse(Map.of()))
+                        .inspect(file.original()));
+        StoredRows next = StoredRows.of(contract, file, landed, common);
         String name = entry.file().name();
         files++;
         rows += next.rows();
@@ -169,7 +170,7 @@ public final class ContractEffects {
                 firstChanged = changed == 0
                         ? Message.of("try.first-changed")
                                 .with("file", UntrustedText.line(name, LONGEST_REASON))
-                                .with("row", row)
+                                .with("row", place(landed, contract, file, row))
                         : firstChanged;
                 changed++;
             }
@@ -201,5 +202,12 @@ public final class ContractEffects {
                         .with("line", example.first().line())
                         .with("reason", example.first().first().reason().onOneLine(LONGEST_REASON)))
                 .toList();
+    }
+
+    private static Message place(LandedFile landed, DatasetContract contract, SourceFile file, long row)
+            throws IOException {
+        return Objects.requireNonNull(LocalRows.places(landed, contract, file.original(), new TreeSet<>(List.of(row)))
+                        .get(row))
+                .inWords();
     }
 }
