@@ -93,7 +93,8 @@
     <h2>${texts.get("report")}</h2>
     <p class="actions">
       @for(Reports.Made made : reports)
-        @for(Document document : made.report().documents())
+        @if(made.present().isEmpty())<span class="hint">${texts.get("gone.documents")}</span>@endif
+        @for(Document document : made.present())
           <a class="button" href="/reports/${made.report().reportId()}/${document.kind()}">${document.kind().toUpperCase()}</a>
         @endfor
       @endfor

@@ -27,11 +27,8 @@
       @endif
     </p>
     @for(Message message : messages.get())
-      <details class="line">
-        <summary><time datetime="${texts.iso(message.at())}">${texts.iso(message.at())}</time>
-          ${message.partition()}/${message.offset()} <bdi>${message.text()}</bdi></summary>
-        <pre>${message.text()}</pre>
-      </details>
+      <p class="hint"><time datetime="${texts.iso(message.at())}">${texts.iso(message.at())}</time> · ${message.partition()}/${message.offset()}</p>
+      <pre>${message.text()}</pre>
     @endfor
   @endif
 `)

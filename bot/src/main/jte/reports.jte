@@ -36,7 +36,8 @@
             <td><bdi>${made.report().title()}</bdi>@if(made.report().revision() > 1)<small>${texts.get("report.revision", made.report().revision())}</small>@endif@if(made.report().file().isPresent())<small><a href="/files/${made.report().file().get().key()}"><bdi>${made.report().file().get().name()}</bdi></a></small>@endif</td>
             <td>${texts.day(made.report().from())} … ${texts.day(made.report().to())}</td>
             <td class="documents">
-              @for(Document document : made.report().documents())
+              @if(made.present().isEmpty())<span class="hint">${texts.get("gone.documents")}</span>@endif
+              @for(Document document : made.present())
                 <a class="button" href="/reports/${made.report().reportId()}/${document.kind()}">${document.kind().toUpperCase()}</a>
               @endfor
             </td>

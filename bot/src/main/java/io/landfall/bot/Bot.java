@@ -25,6 +25,7 @@ import io.landfall.bot.file.AnswerButton;
 import io.landfall.bot.file.Attention;
 import io.landfall.bot.file.DetailsButton;
 import io.landfall.bot.file.Digests;
+import io.landfall.bot.file.ExpiredRows;
 import io.landfall.bot.file.FileCommandButton;
 import io.landfall.bot.file.FileNotifier;
 import io.landfall.bot.file.FilePages;
@@ -57,6 +58,7 @@ import io.landfall.bot.people.PersonButton;
 import io.landfall.bot.person.CommandRecords;
 import io.landfall.bot.person.Persons;
 import io.landfall.bot.picture.PicturePages;
+import io.landfall.bot.report.GoneDocuments;
 import io.landfall.bot.report.OutboxDocuments;
 import io.landfall.bot.report.ReportCommand;
 import io.landfall.bot.report.ReportDeliveries;
@@ -176,7 +178,7 @@ final class Bot implements AutoCloseable {
 
         this.fileNotifier =
                 new FileNotifier(files, digests, questions, datasets, chats, messages, settings.eraseAfter());
-        this.waitingFiles = new WaitingFiles(database, files, inbox, fileNotifier, datasets);
+        this.waitingFiles = new WaitingFiles(database, files, inbox, fileNotifier, changes, datasets);
 
         this.pages = webFeatures();
         this.takeEvents = new TakeEvents(database, lastSeen, reactions(), clock);
@@ -301,6 +303,14 @@ final class Bot implements AutoCloseable {
     }
 
     /** Finds the files that no longer wait. */
+    GoneDocuments goneDocuments() {
+        return new GoneDocuments(database, reports, new OutboxDocuments(settings.outbox()), changes);
+    }
+
+    ExpiredRows expiredRows() {
+        return new ExpiredRows(datasets, hdfs, changes);
+    }
+
     WaitingFiles waitingFiles() {
         return waitingFiles;
     }
@@ -348,6 +358,8 @@ final class Bot implements AutoCloseable {
         work("mail", mails::sendNext);
         work("digests", digests::showChanged);
         work("waiting-files", waitingFiles::check);
+        work("gone-documents", goneDocuments()::check);
+        work("expired-rows", expiredRows()::check);
         workers.add(BackgroundWorker.start("schedules", datasets.changes(), watchDatasets::look));
         work("forget-updates", answerUpdates::forgetOld);
         work("forget-events", takeEvents::forgetOld);

@@ -2,10 +2,14 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.deque.html.axecore.results.Rule;
-import com.deque.html.axecore.selenium.AxeBuilder;
+import io.landfall.bot.contracts.MessagePages;
+import io.landfall.bot.person.Person;
+import io.landfall.bot.web.Pages;
+import io.landfall.bot.web.WebFeature;
 import io.landfall.bot.web.WebServer;
 import io.landfall.chat.Browser;
+import io.landfall.contract.command.Role;
+import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
@@ -14,6 +18,7 @@ import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RejectedRows;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.source.TopicSource;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.contract.store.ProposedContract.Question;
@@ -23,11 +28,12 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -37,13 +43,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.interactions.Actions;
 
 /** The pages in a real browser. {@code -Dscreenshots} leaves pictures of them in {@code target/screenshots}. */
 final class PagesInTheBrowserTest {
     private static final String LONG = "recording of the long flight ".repeat(6) + "number 4711 & <b>more</b>.csv";
     private static final String HEBREW = "מדידות 2026.csv";
-    private static final Set<String> SERIOUS = Set.of("serious", "critical");
 
     private static final String CONTRACT = """
             apiVersion: v3.1.0
@@ -96,7 +103,7 @@ final class PagesInTheBrowserTest {
                         new TableSample.Column("station", 0, 1_000, "", ""),
                         new TableSample.Column("day", 0, 2, "2026-02-01", "2026-02-02"),
                         new TableSample.Column("level", 1, 1, "3.5", "3.5")),
-                List.of(List.of("A1", "2026-02-01", "3.5"), List.of("<i>A2</i>", "2026-02-02", "")),
+                List.of(List.of(LONG, "2026-02-01", "3.5"), List.of("<i>A2</i>", "2026-02-02", "")),
                 10_000);
         hdfs.write(Layout.sample(weather), sample);
         hdfs.write(
@@ -149,7 +156,47 @@ final class PagesInTheBrowserTest {
                 "system", "/system",
                 "missing", "/nothing"));
         pages.put("login", "/login/code");
+        pages.put("editor", "/datasets/rivers/edit");
+        pages.put("attention", "/?show=attention");
+        pages.put("rows", "/rows/" + weather.dataset() + "/" + weather.fileId() + "/1");
+        pages.put("newest", "/files/" + weather.fileId() + "-g2");
+        hdfs.write(Layout.sample(new FileRef(weather.dataset(), weather.fileId(), 2, "")), sample);
         showsAQuestion();
+        showsCommands();
+    }
+
+    private static void showsCommands() throws Exception {
+        EventData.Command command = new EventData.Command(
+                "correct",
+                Map.of(
+                        "dataset",
+                        "rivers",
+                        "cells",
+                        "[" + "{\"line\":17,\"column\":\"level\",\"text\":\"3.5\"},".repeat(9)),
+                "web");
+        StageEvent event = new StageEvent("long", "rivers", StageEvent.BOT, bot.clock.instant(), 0, command);
+        bot.take(List.of(event));
+        bot.answer(event, any -> LONG.replace(' ', '_'), EventData.Outcome.REFUSED);
+    }
+
+    @Test
+    @Tag("long")
+    void fitsLongMessagesOfATopic() throws Exception {
+        Map<String, Object> values = Map.of(
+                "contract",
+                ContractReader.read("rivers.odcs.yaml", CONTRACT.getBytes(StandardCharsets.UTF_8)),
+                "topic",
+                new TopicSource("", "levels", Duration.ofMinutes(1), true, Optional.empty(), Optional.empty()),
+                "messages",
+                Optional.of(List.of(new MessagePages.Message(0, 1, Instant.EPOCH, LONG.replace(' ', '_')))));
+        WebFeature page = routes -> {
+            routes.before(context -> context.attribute("person", new Person(0, "", Role.ADMIN, List.of())));
+            routes.get("/", context -> Pages.show(context, "messages", values));
+        };
+        try (WebServer its = new WebServer(List.of(page), "127.0.0.1", 0)) {
+            browser.driver().get("http://127.0.0.1:" + its.port() + "/");
+            assertThat(PageFit.problems(browser, "messages")).isEmpty();
+        }
     }
 
     private static void showsAQuestion() throws Exception {
@@ -183,45 +230,65 @@ final class PagesInTheBrowserTest {
     @Test
     @Tag("long")
     void canBeUsedByEverybodyOnEveryScreen() throws Exception {
+        List<String> problems = new ArrayList<>();
         for (String language : List.of("en", "ru")) {
             browser.driver().get(address("/").toString());
             browser.driver().manage().deleteAllCookies();
             browser.await(".languages [lang=" + language + "]").click();
             browser.await("html[lang=" + language + "]");
             for (Map.Entry<String, String> page : pages.entrySet()) {
-                String name = page.getKey() + "-" + language;
-                browser.size(1200, 900);
                 open(page.getValue());
-                assertThat(browser.isWiderThanItsWindow()).as(name).isFalse();
-                if (language.equals("en")) { // other words look the same
-                    assertThat(problems()).as(name).isEmpty();
-                }
-                browser.screenshot(name);
-                browser.phone(360, 740);
-                open(page.getValue());
-                assertThat(browser.isWiderThanItsWindow())
-                        .as("%s on a phone", name)
-                        .isFalse();
-                browser.screenshot(name + "-phone");
+                browser.driver()
+                        .executeAsyncScript(
+                                "Promise.all([...document.querySelectorAll('[data-load]')].map((part) => load(part, part.dataset.load))).then(arguments[0])");
+                browser.driver()
+                        .executeScript("document.querySelectorAll('details').forEach((each) => { each.open = true; })");
+                problems.addAll(PageFit.problems(browser, page.getKey() + "-" + language));
             }
         }
-        browser.size(1200, 900);
+        assertThat(problems).isEmpty();
         assertThat(browser.complaints(address("/"))).allMatch(line -> line.contains("/nothing"));
     }
 
-    @SuppressWarnings("deprecation")
-    private static List<String> problems() {
-        // The pages have no frames. For frames, axe would open a window each time, and give it only a second to load.
-        return new AxeBuilder()
-                .setLegacyMode(true).analyze(browser.driver()).getViolations().stream()
-                        .filter(rule -> SERIOUS.contains(rule.getImpact()))
-                        .map(PagesInTheBrowserTest::problem)
-                        .toList();
+    @Test
+    void findsEachKindOfCutOffContent() throws Exception {
+        browser.size(1366, 900);
+        for (String style : List.of(
+                "width: 2000px",
+                "overflow: hidden; white-space: nowrap",
+                "overflow: auto; white-space: nowrap",
+                "white-space: nowrap",
+                "overflow: hidden; height: 10px")) {
+            open("/login/code");
+            assertThat(PageFit.cutOff(browser, false)).isEmpty();
+            browser.driver()
+                    .executeScript("document.querySelector('h1').style.cssText = arguments[0]", "width: 20px;" + style);
+            assertThat(PageFit.cutOff(browser, false)).as(style).isNotEmpty();
+        }
     }
 
-    private static String problem(Rule rule) {
-        return rule.getId() + ": " + rule.getHelp() + " "
-                + rule.getNodes().stream().map(node -> node.getHtml()).limit(3).toList();
+    @Test
+    void updatesAListWhileAFieldHasTheCursor() throws Exception {
+        open("/reports");
+        WebElement field = browser.await("[name=files]");
+        field.sendKeys("rn", Keys.LEFT);
+        LocalDate day = LocalDate.of(2026, 1, 1);
+        bot.take(List.of(TestEvents.report(new EventData.ReportReady(
+                "latest",
+                "rivers",
+                "levels",
+                Optional.empty(),
+                day,
+                day,
+                "The latest",
+                "The latest",
+                1,
+                List.of(TestEvents.document("pdf")),
+                Optional.empty()))));
+        browser.await("main td", "The latest");
+
+        new Actions(browser.driver()).sendKeys("u").perform();
+        assertThat(field.getAttribute("value")).isEqualTo("run");
     }
 
     @Test
@@ -230,10 +297,11 @@ final class PagesInTheBrowserTest {
         WebElement chosen = browser.driver().findElement(By.id("chosen"));
         WebElement dataset = browser.driver().findElement(By.id("dataset"));
         dataset.findElement(By.cssSelector("[value=climate-daily]")).click();
-        browser.driver().executeScript("arguments[0].blur()", dataset);
+        browser.driver().executeScript("arguments[0].focus()", dataset);
         bot.take(List.of(TestEvents.arrived(TestEvents.file("next.csv"))));
         browser.await("main td", "next.csv");
         assertThat(chosen.isEnabled()).isTrue();
+        assertThat(browser.driver().switchTo().activeElement()).isEqualTo(dataset);
         assertThat(dataset.getAttribute("value")).isEqualTo("climate-daily");
     }
 

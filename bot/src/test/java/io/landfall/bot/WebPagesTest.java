@@ -8,6 +8,7 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.FileReading;
+import io.landfall.contract.ledger.KeptRows;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractSet;
@@ -249,6 +250,14 @@ class WebPagesTest {
         assertThat(get("/reports/climate-daily-r1/txt").statusCode()).isEqualTo(404);
         assertThat(get("/reports/climate-daily-r1/docx").statusCode()).isEqualTo(404);
         assertThat(get("/reports/other/pdf").statusCode()).isEqualTo(404);
+        bot.bot.goneDocuments().check();
+        assertThat(get("/reports").body()).contains("r1/pdf").doesNotContain("r1/txt");
+        Files.move(folder.resolve("climate-daily"), folder.resolve("archive"));
+        bot.bot.goneDocuments().check();
+        assertThat(get("/files/" + file.key()).body())
+                .contains("no longer in the outbox")
+                .doesNotContain("r1/pdf");
+        Files.move(folder.resolve("archive"), folder.resolve("climate-daily"));
         bot.take(List.of(TestEvents.withdrawn(file)));
         assertThat(get("/files/" + file.fileId() + "-g2").body()).contains("removed 7 days after the withdrawal");
         assertThat(get("/reports/climate-daily-r1/pdf").statusCode()).isEqualTo(404);
@@ -355,6 +364,34 @@ class WebPagesTest {
         Path file = folder.resolve("inbox").resolve(path);
         Files.createDirectories(file.getParent());
         return Files.createFile(file);
+    }
+
+    @Test
+    void marksAFileWhoseRowsHaveExpired() throws Exception {
+        List<StageEvent> way = TestEvents.wholeWay(TestEvents.file("weather.csv"));
+        bot.take(way);
+        for (int later = 0; later < 2; later++) {
+            hdfs.write(
+                    Layout.keptRows("climate-daily"),
+                    new KeptRows(way.get(way.size() - 1).time().plusSeconds(later)));
+            bot.bot.expiredRows().check();
+            assertThat(get("/").body().contains("No longer kept")).isEqualTo(later > 0);
+        }
+    }
+
+    @Test
+    void listsAProposalOnlyWhileItsFileIsThereAndUpdatesOpenPages() throws Exception {
+        Path file = inInbox("lakes/a.csv");
+        hdfs.write(Layout.draft("lakes"), "{}");
+        bot.take(List.of(
+                TestEvents.waiting(new FileRef("lakes", FileRef.idOf("lakes", "a.csv"), 1, "a.csv"), 0, "a contract")));
+        assertThat(get("/datasets").body()).contains("/datasets/lakes");
+        String changes = get("/changes").body();
+
+        Files.delete(file);
+        bot.bot.waitingFiles().check();
+        assertThat(get("/changes").body()).isNotEqualTo(changes);
+        assertThat(get("/datasets").body()).doesNotContain("/datasets/lakes");
     }
 
     private String checkedList() throws Exception {

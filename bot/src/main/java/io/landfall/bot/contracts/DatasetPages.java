@@ -84,10 +84,17 @@ public final class DatasetPages implements WebFeature {
                 .anyMatch(each -> each.dataset().equals(dataset));
     }
 
+    /** Whether all files that a contract was proposed for have left the inbox. */
+    private boolean hasLostItsFiles(String dataset) {
+        return database.inTransaction(transaction -> transaction.exists(
+                "select 1 from landed_file where dataset = ? having bool_and(stage = 'WAIT_ENDED')", dataset));
+    }
+
     private void list(Context context) throws IOException {
         List<String> proposed = hdfs.names(Layout.DRAFTS).stream()
                 .filter(name -> name.endsWith(JSON) && !name.startsWith("."))
                 .map(name -> name.substring(0, name.length() - JSON.length()))
+                .filter(name -> !hasLostItsFiles(name))
                 .sorted()
                 .toList();
         List<String> waiting = database.inTransaction(paused::all).stream()

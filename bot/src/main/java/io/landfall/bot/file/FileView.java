@@ -4,6 +4,7 @@ import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.EventType;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.RejectedLine;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param file the generation
  * @param state a word for what became of it: {@code waiting}, {@code asking}, {@code proposed}, {@code working}, {@code stored}, {@code
- *     partly}, {@code unusual}, {@code empty}, {@code failed}, {@code duplicate}, {@code corrected}, {@code ended} or {@code withdrawn}
+ *     partly}, {@code unusual}, {@code empty}, {@code failed}, {@code duplicate}, {@code corrected}, {@code ended}, {@code expired} or {@code withdrawn}
  * @param since when its newest stage was reached, if it was
  * @param dataset what people call its dataset
  * @param sender whose it is; empty if unknown
@@ -69,7 +70,11 @@ public record FileView(
                 state.file(),
                 datasets.title(state.file().dataset()),
                 state.sender().orElse(""),
-                word(state),
+                state.time(EventType.FILE_SEALED)
+                                .filter(at -> datasets.hasExpired(state.file().dataset(), at))
+                                .isPresent()
+                        ? "expired"
+                        : word(state),
                 state.times().values().stream()
                         .max(Comparator.naturalOrder())
                         .or(() -> state.waiting().map(FileState.Waiting::since)),

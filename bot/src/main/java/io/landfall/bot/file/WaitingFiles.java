@@ -4,6 +4,7 @@ import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.upload.InboxFolder;
+import io.landfall.bot.web.PageChanges;
 import io.landfall.contract.event.EventData.FileArrived;
 import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.layout.FileRef;
@@ -19,16 +20,23 @@ public final class WaitingFiles {
     private final FileStates files;
     private final InboxFolder inbox;
     private final FileNotifier notifier;
+    private final PageChanges pages;
     private final Datasets datasets;
 
     /** Takes its parts. */
     public WaitingFiles(
-            Database database, FileStates files, InboxFolder inbox, FileNotifier notifier, Datasets datasets) {
+            Database database,
+            FileStates files,
+            InboxFolder inbox,
+            FileNotifier notifier,
+            PageChanges pages,
+            Datasets datasets) {
         this.datasets = datasets;
         this.database = database;
         this.files = files;
         this.inbox = inbox;
         this.notifier = notifier;
+        this.pages = pages;
     }
 
     /** Compares them with the inbox, outside of transactions, since a mount can hang. Returns when to do it again. */
@@ -37,6 +45,7 @@ public final class WaitingFiles {
             Optional<WaitEnd> end = end(state);
             if (!end.equals(state.waitEnd())) {
                 database.change(transaction -> change(transaction, state, end));
+                pages.touch();
             }
         }
         return INTERVAL;

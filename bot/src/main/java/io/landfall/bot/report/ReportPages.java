@@ -26,7 +26,7 @@ import java.util.TreeMap;
 
 /** The reports that there are, with their documents; and new ones on demand. */
 public final class ReportPages implements WebFeature {
-    private static final int MOST = 100;
+    static final int MAX_LISTED = 100;
 
     private final Database database;
     private final Reports reports;
@@ -52,7 +52,7 @@ public final class ReportPages implements WebFeature {
     }
 
     private void list(Context context) {
-        List<Reports.Made> newest = database.inTransaction(transaction -> reports.newest(transaction, MOST));
+        List<Reports.Made> newest = database.inTransaction(transaction -> reports.newest(transaction, MAX_LISTED));
         Pages.show(context, "reports", Map.of("reports", newest, "datasets", datasets.all()));
     }
 

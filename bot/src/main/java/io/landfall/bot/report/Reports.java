@@ -3,6 +3,7 @@ package io.landfall.bot.report;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.event.EventReaction;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.EventData.Document;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.json.Json;
@@ -13,17 +14,29 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The reports that there are, by the events that announce them. */
 public final class Reports implements EventReaction {
 
-    /** A report, and when its documents were complete. */
-    public record Made(ReportReady report, Instant at) {}
+    private volatile Set<Document> gone = Set.of();
+
+    /** A report, when its documents were complete, and those that are still in the outbox. */
+    public record Made(ReportReady report, Instant at, List<Document> present) {}
+
+    private record Stored(ReportReady report, Instant at) {}
+
+    /** Takes the documents that have left the outbox. Returns whether these are others than before. */
+    boolean markGone(Set<Document> documents) {
+        boolean differs = !gone.equals(documents);
+        gone = Set.copyOf(documents);
+        return differs;
+    }
 
     @Override
     public void react(Transaction transaction, StageEvent event) {
         if (event.data() instanceof ReportReady ready) {
-            keep(transaction, new Made(ready, event.time()));
+            keep(transaction, new Stored(ready, event.time()));
         } else if (event.data() instanceof EventData.FileWithdrawn withdrawn) {
             transaction.update(
                     "delete from report where file_id = ?", withdrawn.file().fileId());
@@ -31,7 +44,7 @@ public final class Reports implements EventReaction {
     }
 
     /** The same report may answer several commands, and old events may come again. */
-    private static void keep(Transaction transaction, Made made) {
+    private static void keep(Transaction transaction, Stored made) {
         ReportReady report = made.report();
         String fileId = report.file().map(FileRef::fileId).orElse("");
         if (transaction.exists(
@@ -54,23 +67,27 @@ public final class Reports implements EventReaction {
     /** The newest first. */
     List<Made> newest(Transaction transaction, int most) {
         return transaction.query(
-                "select body from report order by made_at desc, report_id fetch first ? rows only",
-                Reports::read,
-                most);
+                "select body from report order by made_at desc, report_id fetch first ? rows only", this::read, most);
     }
 
     /** Those of one generation of a file. */
     public List<Made> of(Transaction transaction, FileRef file) {
-        return transaction.query("select body from report where file_id = ?", Reports::read, file.fileId()).stream()
+        return transaction.query("select body from report where file_id = ?", this::read, file.fileId()).stream()
                 .filter(made -> made.report().file().equals(Optional.of(file)))
                 .toList();
     }
 
     Optional<Made> find(Transaction transaction, String reportId) {
-        return transaction.first("select body from report where report_id = ?", Reports::read, reportId);
+        return transaction.first("select body from report where report_id = ?", this::read, reportId);
     }
 
-    private static Made read(ResultSet row) throws SQLException {
-        return Json.read(row.getString("body").getBytes(StandardCharsets.UTF_8), Made.class);
+    private Made read(ResultSet row) throws SQLException {
+        Stored stored = Json.read(row.getString("body").getBytes(StandardCharsets.UTF_8), Stored.class);
+        return new Made(
+                stored.report(),
+                stored.at(),
+                stored.report().documents().stream()
+                        .filter(document -> !gone.contains(document))
+                        .toList());
     }
 }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.landfall.bot.Eventually;
+import io.landfall.bot.PageFit;
 import io.landfall.bot.TestDatabase;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.person.Person;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.bot.web.WebServer;
+import io.landfall.chat.Browser;
 import io.landfall.contract.command.Role;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,6 +30,7 @@ import java.util.UUID;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +95,20 @@ class TablePagesTest {
         assertThat(page("/tables", "DELETE FROM wells")).contains("read-only transaction");
         assertThat(page("/tables", "SET default_transaction_read_only = off; COMMIT; DELETE FROM wells"))
                 .contains("permission denied");
+    }
+
+    @Test
+    @Tag("long")
+    void fitsEveryScreen(@TempDir Path profile) throws Exception {
+        try (Browser browser = Browser.start(profile, true)) {
+            browser.driver()
+                    .get("http://127.0.0.1:" + server.port()
+                            + "/tables?question=SELECT+*,repeat(text,70)+FROM+wells+LIMIT+3");
+            PageFit.check(browser);
+            browser.driver().executeScript("document.cookie = 'language=ru'");
+            browser.driver().navigate().refresh();
+            PageFit.check(browser);
+        }
     }
 
     @Test

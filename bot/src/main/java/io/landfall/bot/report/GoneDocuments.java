@@ -1,0 +1,50 @@
+package io.landfall.bot.report;
+
+import io.landfall.bot.database.Database;
+import io.landfall.bot.telegram.UndeliverableException;
+import io.landfall.bot.web.PageChanges;
+import io.landfall.contract.event.EventData.Document;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds the documents of the newest reports that have left the outbox. It works in the background, since a mount can hang. */
+public final class GoneDocuments {
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private final Database database;
+    private final Reports reports;
+    private final OutboxDocuments outbox;
+    private final PageChanges pages;
+
+    /** Takes its parts. */
+    public GoneDocuments(Database database, Reports reports, OutboxDocuments outbox, PageChanges pages) {
+        this.database = database;
+        this.reports = reports;
+        this.outbox = outbox;
+        this.pages = pages;
+    }
+
+    /** Returns when to do it again. */
+    public Duration check() {
+        Set<Document> gone =
+                database.inTransaction(transaction -> reports.newest(transaction, ReportPages.MAX_LISTED)).stream()
+                        .flatMap(made -> made.report().documents().stream())
+                        .filter(this::isGone)
+                        .collect(Collectors.toSet());
+        if (reports.markGone(gone)) {
+            pages.touch();
+        }
+        return INTERVAL;
+    }
+
+    private boolean isGone(Document document) {
+        try {
+            outbox.locate(document.path());
+            return false;
+        } catch (IOException | UndeliverableException e) {
+            return true; // a download would fail in the same way
+        }
+    }
+}
