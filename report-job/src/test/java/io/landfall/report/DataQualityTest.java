@@ -71,10 +71,15 @@ class DataQualityTest {
                         "b.csv|failed|0|0|0|it is empty");
 
         FileRef rejected = TestWarehouse.file("wells", "c.csv", 1);
-        warehouse.seal(rejected, new RowCounts(2, 0, 2, 0), Map.of("depth:maximum", 2L));
+        warehouse.writeParquet(
+                "quarantine/c.parquet",
+                "SELECT '" + rejected.fileId() + "' AS _file_id, 1 AS _generation, range AS line,"
+                        + " 'depth' AS \"column\", 'maximum' AS rule, 'too deep' AS reason FROM range(2, 4)");
+        warehouse.seal(rejected, new RowCounts(2, 0, 2, 0), Map.of("depth:maximum", 2L), "quarantine/c.parquet");
         assertThat(texts(folder, (Ready) job.run(new ReportScope.FileReport(rejected))))
                 .as("no row was stored")
-                .contains("Depth|0|0|–", "c.csv|stored|2|0|2|–");
+                .contains("Depth|0|0|–", "c.csv|stored|2|0|2|–")
+                .anyMatch(line -> line.startsWith("Depth|") && line.endsWith("|2|too deep"));
     }
 
     /** Files of the tests are sealed a few seconds after the first midnight of 1970. */

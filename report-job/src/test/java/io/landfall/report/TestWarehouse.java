@@ -179,7 +179,8 @@ final class TestWarehouse {
             ranges.add(new RangeResult(0, 0, 1, rows, rejects, List.of()));
         }
         for (int i = 0; i < parts.length; i++) {
-            Part part = new Part(Part.Kind.CURATED, parts[i], 0, 0);
+            Part part = new Part(
+                    parts[i].startsWith("quarantine/") ? Part.Kind.QUARANTINE : Part.Kind.CURATED, parts[i], 0, 0);
             boolean first = i == 0; // the sums are the file's
             ranges.add(new RangeResult(
                     i, i, i + 1, first ? rows : RowCounts.NONE, first ? rejects : Map.of(), List.of(part)));
