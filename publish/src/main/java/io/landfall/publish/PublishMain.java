@@ -13,7 +13,7 @@ import io.landfall.publish.ledger.PublishLedger;
 import io.landfall.publish.ledger.PublishMXBean;
 import io.landfall.publish.ledger.TargetLoop;
 import io.landfall.publish.postgres.PostgresTarget;
-import io.landfall.publish.target.TargetType;
+import io.landfall.publish.targets.TargetType;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

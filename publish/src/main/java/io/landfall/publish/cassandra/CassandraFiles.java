@@ -6,7 +6,7 @@ import io.landfall.contract.current.FileOrder;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
-import io.landfall.publish.target.Target;
+import io.landfall.publish.targets.Target;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

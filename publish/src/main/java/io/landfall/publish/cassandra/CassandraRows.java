@@ -1,6 +1,6 @@
 package io.landfall.publish.cassandra;
 
-import static io.landfall.publish.target.Queries.quoted;
+import static io.landfall.publish.targets.Queries.quoted;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
@@ -10,8 +10,8 @@ import io.landfall.contract.dataset.PublishRules.KeyTable;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
-import io.landfall.publish.target.LocalParts;
-import io.landfall.publish.target.UnpublishableException;
+import io.landfall.publish.targets.LocalParts;
+import io.landfall.publish.targets.UnpublishableException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.sql.ResultSet;

@@ -1,15 +1,15 @@
 package io.landfall.publish.cassandra;
 
-import static io.landfall.publish.target.Queries.quoted;
+import static io.landfall.publish.targets.Queries.quoted;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.metadata.schema.ColumnMetadata;
 import com.datastax.oss.driver.api.core.metadata.schema.TableMetadata;
 import io.landfall.contract.dataset.PublishRules.KeyTable;
 import io.landfall.contract.message.Message;
-import io.landfall.publish.target.Queries;
-import io.landfall.publish.target.StoredText;
-import io.landfall.publish.target.UnpublishableException;
+import io.landfall.publish.targets.Queries;
+import io.landfall.publish.targets.StoredText;
+import io.landfall.publish.targets.UnpublishableException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -2,8 +2,8 @@ package io.landfall.publish.folder;
 
 import io.landfall.contract.dataset.PublishRules.Kind;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.publish.target.StoredText;
-import io.landfall.publish.target.UnpublishableException;
+import io.landfall.publish.targets.StoredText;
+import io.landfall.publish.targets.UnpublishableException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.landfall.publish.ledger;
 
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.publish.target.LocalParts;
-import io.landfall.publish.target.Target;
-import io.landfall.publish.target.UnpublishableException;
+import io.landfall.publish.targets.LocalParts;
+import io.landfall.publish.targets.Target;
+import io.landfall.publish.targets.UnpublishableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;

@@ -7,7 +7,7 @@ import io.landfall.contract.dataset.PublishRules;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
-import io.landfall.publish.target.Target;
+import io.landfall.publish.targets.Target;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.landfall.publish.ledger;
 
 import io.landfall.contract.message.Message;
 import io.landfall.contract.schedule.SteadyTime;
-import io.landfall.publish.target.Target;
-import io.landfall.publish.target.TargetType;
+import io.landfall.publish.targets.Target;
+import io.landfall.publish.targets.TargetType;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

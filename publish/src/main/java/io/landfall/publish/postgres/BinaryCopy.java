@@ -1,9 +1,9 @@
 package io.landfall.publish.postgres;
 
 import io.landfall.contract.message.Message;
-import io.landfall.publish.target.Queries;
-import io.landfall.publish.target.StoredText;
-import io.landfall.publish.target.UnpublishableException;
+import io.landfall.publish.targets.Queries;
+import io.landfall.publish.targets.StoredText;
+import io.landfall.publish.targets.UnpublishableException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

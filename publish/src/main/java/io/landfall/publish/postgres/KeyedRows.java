@@ -3,7 +3,7 @@ package io.landfall.publish.postgres;
 import io.landfall.contract.current.KeyRule;
 import io.landfall.contract.dataset.PublishRules.Kept;
 import io.landfall.contract.dataset.PublishRules.SameKey;
-import io.landfall.publish.target.Queries;
+import io.landfall.publish.targets.Queries;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

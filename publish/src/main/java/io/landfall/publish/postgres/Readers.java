@@ -1,6 +1,6 @@
 package io.landfall.publish.postgres;
 
-import io.landfall.publish.target.Queries;
+import io.landfall.publish.targets.Queries;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -1,10 +1,10 @@
 package io.landfall.publish.postgres;
 
-import static io.landfall.publish.target.Queries.quoted;
+import static io.landfall.publish.targets.Queries.quoted;
 
 import io.landfall.publish.postgres.TableColumns.StoredColumn;
-import io.landfall.publish.target.Queries;
-import io.landfall.publish.target.StoredText;
+import io.landfall.publish.targets.Queries;
+import io.landfall.publish.targets.StoredText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -1,6 +1,6 @@
 package io.landfall.publish.postgres;
 
-import io.landfall.publish.target.StoredText;
+import io.landfall.publish.targets.StoredText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

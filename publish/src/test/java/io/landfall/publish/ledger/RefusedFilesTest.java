@@ -14,7 +14,7 @@ import io.landfall.contract.store.TableWidth;
 import io.landfall.publish.PublishedRowsFixture;
 import io.landfall.publish.folder.FolderTarget;
 import io.landfall.publish.postgres.PostgresTarget;
-import io.landfall.publish.target.Target;
+import io.landfall.publish.targets.Target;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.publish.PublishedRowsFixture;
 import io.landfall.publish.postgres.BinaryCopy.CopiedColumn;
 import io.landfall.publish.server.PostgresServer;
-import io.landfall.publish.target.LocalParts;
+import io.landfall.publish.targets.LocalParts;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

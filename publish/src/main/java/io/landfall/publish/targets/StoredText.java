@@ -1,4 +1,4 @@
-package io.landfall.publish.target;
+package io.landfall.publish.targets;
 
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;

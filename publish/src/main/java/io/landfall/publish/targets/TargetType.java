@@ -1,4 +1,4 @@
-package io.landfall.publish.target;
+package io.landfall.publish.targets;
 
 import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.Settings;

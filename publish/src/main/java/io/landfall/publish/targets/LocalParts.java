@@ -1,4 +1,4 @@
-package io.landfall.publish.target;
+package io.landfall.publish.targets;
 
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.ledger.Part;

@@ -1,4 +1,4 @@
-package io.landfall.publish.target;
+package io.landfall.publish.targets;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
