@@ -36,30 +36,31 @@ public final class PublishMain {
     @SuppressWarnings("SystemOut") // the one clear line for the person who started it
     public static void main(String[] arguments) throws JMException {
         try {
-            run(Settings.of(System.getenv()));
+            threads(Settings.of(System.getenv())).forEach(Thread::start);
         } catch (InvalidSettingsException e) {
             System.err.println(e.getMessage());
             System.exit(WRONG_SETTINGS);
         }
     }
 
-    private static void run(Settings settings) throws JMException {
+    /** Registers the metrics, and returns the threads to start. */
+    static List<Thread> threads(Settings settings) throws JMException {
         Map<Message, TargetLoop> loops = new LinkedHashMap<>();
         List<Thread> threads = new ArrayList<>();
         for (TargetType type : TARGETS) {
             Optional<TargetType.Opener> opener = type.opener().apply(settings);
-            PublishMXBean metrics = () -> 0;
             if (opener.isPresent()) {
                 TargetLoop loop = new TargetLoop(type.name(), new PublishLedger(hdfs(settings)), opener.get());
                 loops.put(type.title(), loop);
                 threads.add(new Thread(loop, type.name()));
-                metrics = loop;
             }
+            TargetLoop running = loops.get(type.title());
+            PublishMXBean metrics = () -> running == null ? 0 : running.lagSeconds();
             ManagementFactory.getPlatformMBeanServer()
                     .registerMBean(metrics, new ObjectName("io.landfall:type=Publish_" + type.name()));
         }
         threads.add(new Thread(new LagNotes(hdfs(settings), loops), "notes"));
-        threads.forEach(Thread::start);
+        return threads;
     }
 
     private static WebHdfs hdfs(Settings settings) {

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps a target equal to the ledger. What is lost, be it HDFS or the target, it waits for; other targets don't. */
-public final class TargetLoop implements Runnable, PublishMXBean {
+public final class TargetLoop implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(TargetLoop.class);
     private static final long PAUSE_MILLIS = 1_000;
     private static final long IDLE_STEP_MILLIS = 50;
@@ -48,14 +48,14 @@ public final class TargetLoop implements Runnable, PublishMXBean {
         return ledger.problems();
     }
 
-    @Override
-    public double getLagSeconds() {
+    /** Seconds since all that was due was published. */
+    public double lagSeconds() {
         return Duration.between(completeAt, SteadyTime.now()).toMillis() / 1000.0;
     }
 
     /** Whether rows have waited so long that people should know. */
     boolean isLate() {
-        return getLagSeconds() > MAX_NORMAL_LAG_SECONDS;
+        return lagSeconds() > MAX_NORMAL_LAG_SECONDS;
     }
 
     @Override
