@@ -125,11 +125,22 @@ class RecordingSummaryTest {
                 warehouse.part(file, 0, "SELECT * EXCLUDE (_file_id, _generation, _row) FROM " + rows + " LIMIT 10");
         KeptCompanion plan = new KeptCompanion("plan", "with-plan.yaml", "raw/plan", 1, Instant.EPOCH, "ab".repeat(32));
         Map<String, String> values = Map.of(
-                "plan.gears.10", "0.7", "plan.gears.9", "1.4", "plan.driver", FORMULA, "plan.aim", "Brakes {{x.y}}");
+                "plan.gears.10",
+                "0.7",
+                "plan.gears.9",
+                "1.4",
+                "plan.driver",
+                FORMULA,
+                "plan.aim",
+                "Brakes {{x.y}}",
+                "title.1",
+                "Rig 7",
+                "title.Road",
+                "dry");
         warehouse.sealWith(plan, values, file, new RowCounts(1, 1, 0, 0), part);
 
         assertThat(DocumentTexts.docx(document(report(file), "docx")))
-                .contains("Aim: Brakes {{x.y}}")
+                .contains("Aim: Brakes {{x.y}}", "Heading|Rig 7", "Road|dry")
                 .containsSequence("Condition|Value", "plan.driver|" + FORMULA, "plan.gears.9|1.4", "plan.gears.10|0.7");
     }
 
