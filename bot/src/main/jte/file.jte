@@ -73,7 +73,7 @@
   @endif
   @if(!file.rejects().isEmpty())
     <h2>${texts.get("why-rejected")}</h2>
-    @if(!file.state().equals("failed") || file.message().code().equals("file.many-rejected"))
+    @if(!file.state().equals("failed") || file.hasTooManyRejects())
       <p><a class="button" href="/rejects/${file.file().dataset()}/${file.file().fileId()}">${texts.get("rejects.correct")}</a></p>
     @endif
     <table>

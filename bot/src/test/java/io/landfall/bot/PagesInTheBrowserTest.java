@@ -161,6 +161,7 @@ final class PagesInTheBrowserTest {
         pages.put("rows", "/rows/" + weather.dataset() + "/" + weather.fileId() + "/1");
         pages.put("newest", "/files/" + weather.fileId() + "-g2");
         hdfs.write(Layout.sample(new FileRef(weather.dataset(), weather.fileId(), 2, "")), sample);
+        bot.bot.watchDatasets().look();
         showsAQuestion();
         showsCommands();
     }
@@ -200,6 +201,10 @@ final class PagesInTheBrowserTest {
     }
 
     private static void showsAQuestion() throws Exception {
+        bot.take(List.of(
+                TestEvents.asksWithWideRows(TestEvents.file("wide.csv"), false),
+                TestEvents.asksWithWideRows(TestEvents.file("again.csv"), true)));
+        pages.put("replaces", "/files/" + TestEvents.file("again.csv").key());
         bot.take(List.of(
                 TestEvents.asks(TestEvents.file("north/may.csv")), TestEvents.asks(TestEvents.file("south/may.csv"))));
         pages.put("questions", "/questions");
@@ -273,18 +278,24 @@ final class PagesInTheBrowserTest {
         WebElement field = browser.await("[name=files]");
         field.sendKeys("rn", Keys.LEFT);
         LocalDate day = LocalDate.of(2026, 1, 1);
-        bot.take(List.of(TestEvents.report(new EventData.ReportReady(
+        bot.take(List.of(new StageEvent(
                 "latest",
                 "rivers",
-                "levels",
-                Optional.empty(),
-                day,
-                day,
-                "The latest",
-                "The latest",
-                1,
-                List.of(TestEvents.document("pdf")),
-                Optional.empty()))));
+                StageEvent.REPORT_JOB,
+                bot.clock.instant(),
+                0,
+                new EventData.ReportReady(
+                        "latest",
+                        "rivers",
+                        "levels",
+                        Optional.empty(),
+                        day,
+                        day,
+                        "The latest",
+                        "The latest",
+                        1,
+                        List.of(TestEvents.document("pdf")),
+                        Optional.empty()))));
         browser.await("main td", "The latest");
 
         new Actions(browser.driver()).sendKeys("u").perform();

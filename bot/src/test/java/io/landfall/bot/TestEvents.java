@@ -263,6 +263,10 @@ public final class TestEvents {
                                         List.of("<b>A1", "3.5", "NW", "2026-01-02"),
                                         List.of("A2", "0", "W", "2026-03-02"))),
                         new Question.Choice(Question.REFUSE, Message.text("refuse the file"))));
+        return asks(file, question);
+    }
+
+    private static StageEvent asks(FileRef file, Question question) {
         return StageEvent.ofFile(
                 file,
                 BEGIN.plusMillis(700),
@@ -274,5 +278,39 @@ public final class TestEvents {
                         question.text(),
                         Optional.of(question),
                         Optional.empty()));
+    }
+
+    /** A question whose answers show nine columns, with long texts. */
+    public static StageEvent asksWithWideRows(FileRef file, boolean isDifference) {
+        List<String> columns = List.of(
+                "День",
+                "Номер накладной",
+                "Код",
+                "Наименование",
+                "Количество",
+                "Тариф",
+                "Стоимость",
+                "Примечание",
+                "Способ оплаты");
+        List<List<String>> rows = List.of(List.of(
+                "2026-02-01",
+                "НК-104233",
+                "004512",
+                "Перевозка сборного груза по области",
+                "12 → 14",
+                "12400.50",
+                "173607.00",
+                "разгрузка силами получателя, вход со двора",
+                "по счёту"));
+        return asks(
+                file,
+                new Question(
+                        isDifference ? Question.Kind.REPLACES : Question.Kind.DATE_ORDER,
+                        "",
+                        file.fileId(),
+                        Message.text("which rows are right?"),
+                        List.of(
+                                new Question.Choice("a", Message.text("these"), columns, rows),
+                                new Question.Choice("b", Message.text("those"), columns, rows))));
     }
 }

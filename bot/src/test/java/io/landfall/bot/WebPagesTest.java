@@ -375,7 +375,7 @@ class WebPagesTest {
                     Layout.keptRows("climate-daily"),
                     new KeptRows(way.get(way.size() - 1).time().plusSeconds(later)));
             bot.bot.expiredRows().check();
-            assertThat(get("/").body().contains("No longer kept")).isEqualTo(later > 0);
+            assertThat(get("/").body().contains("no longer kept")).isEqualTo(later > 0);
         }
     }
 

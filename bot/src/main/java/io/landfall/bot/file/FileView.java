@@ -111,6 +111,11 @@ public record FileView(
         return texts.get(replacedBy().isPresent() ? "replace.state" : "state." + state);
     }
 
+    /** Whether it failed only for the number of its rejected rows, which can be corrected. */
+    public boolean hasTooManyRejects() {
+        return message.code().equals("file.many-rejected");
+    }
+
     /** What is different from the version before, in words. */
     public String changes(FileView before, Texts texts) {
         if (state.equals("withdrawn")) {

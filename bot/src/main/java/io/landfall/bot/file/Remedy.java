@@ -57,9 +57,11 @@ public enum Remedy {
             case "empty" ->
                 hasRejects ? List.of(CORRECT_ROWS, EDIT_CONTRACT, WITHDRAW) : List.of(SEND_INSTEAD, WITHDRAW);
             case "failed" ->
-                file.file().dataset().equals(Layout.NO_DATASET)
-                        ? List.of(SEND_INSTEAD)
-                        : List.of(SEND_INSTEAD, EDIT_CONTRACT, REPROCESS);
+                file.hasTooManyRejects()
+                        ? List.of(CORRECT_ROWS, SEND_INSTEAD, EDIT_CONTRACT)
+                        : file.file().dataset().equals(Layout.NO_DATASET)
+                                ? List.of(SEND_INSTEAD)
+                                : List.of(SEND_INSTEAD, EDIT_CONTRACT, REPROCESS);
             default -> List.of();
         };
         return all.stream()

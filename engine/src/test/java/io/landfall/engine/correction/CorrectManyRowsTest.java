@@ -193,6 +193,19 @@ class CorrectManyRowsTest {
     }
 
     @Test
+    void draftsTheDayFirstDespiteADayThatDoesNotExist() throws IOException {
+        assertThat(Reading.draft(Reading.file(
+                                "a.csv",
+                                Reading.utf8(HEAD
+                                        + IntStream.rangeClosed(1, 32)
+                                                .mapToObj(day -> "Б%d;%<02d.03.25;1\n".formatted(day))
+                                                .collect(Collectors.joining())
+                                        + TAIL)))
+                        .yaml())
+                .contains("dd.MM.yy");
+    }
+
+    @Test
     void stillReadsTheYearFirstWhereTheDatesShowIt() throws IOException {
         assertThat(Reading.of(ORDERS, "Номер;Дата;Штук\nА;99.12.30;1\nБ;01.01.05;1\nВ;01.01.17;1\nГ;01.01.28;1\n")
                         .rows())
