@@ -137,7 +137,7 @@ class ApiClientTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"127.0.0.1", "localhost", "[::1]", "2130706433", "0.0.0.0", "169.254.169.254", "10.1.2.3"})
+    @ValueSource(strings = {"127.0.0.1", "localhost", "[::1]", "2130706433", "0.0.0.0"})
     void reachesNoPrivateHostThatTheAdminHasNotAllowed(String name) throws IOException {
         path("/", 200, Map.of(), "{}");
         int port = server.getAddress().getPort();
@@ -195,7 +195,7 @@ class ApiClientTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "127.8.8.8", "10.0.0.1", "172.16.0.1", "192.168.1.1", "100.64.0.1", "169.254.1.1", "0.1.2.3",
+                "127.8.8.8", "10.0.0.1", "172.16.0.1", "192.168.1.1", "100.64.0.1", "169.254.169.254", "0.1.2.3",
                         "224.0.0.1",
                 "255.255.255.255", "198.18.0.1", "::1", "::", "fe80::1", "fc00::1", "fd12::1", "::ffff:10.0.0.1",
                 "64:ff9b::a00:1", "2002:a00:1::", "2001:0:1::", "ff02::1"
