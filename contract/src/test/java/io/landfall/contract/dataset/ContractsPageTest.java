@@ -24,8 +24,13 @@ class ContractsPageTest {
     private static final Path PAGE = TestContracts.ROOT.resolve("docs/contracts.md");
 
     @Test
+    void theShortExampleIsARightContract() throws IOException {
+        assertThat(TestContracts.read(blocks("yaml").get(0)).columns()).hasSize(3);
+    }
+
+    @Test
     void theCompleteExampleIsARightContract() throws IOException {
-        DatasetContract contract = TestContracts.read(blocks("yaml").get(0));
+        DatasetContract contract = TestContracts.read(blocks("yaml").get(1));
 
         assertThat(contract.columns()).hasSize(7);
         assertThat(contract.preprocess()).hasSize(2);
@@ -52,7 +57,7 @@ class ContractsPageTest {
         }
 
         assertThat(properties)
-                .hasSize(44)
+                .hasSize(52)
                 .allSatisfy(property -> assertThat(page).contains("`" + property + "`"));
     }
 
@@ -73,7 +78,7 @@ class ContractsPageTest {
 
     @Test
     void theWrongExampleIsAnsweredAsShown() throws IOException {
-        String actual = String.join("\n", TestContracts.problems(blocks("yaml").get(1)))
+        String actual = String.join("\n", TestContracts.problems(blocks("yaml").get(2)))
                 .replace("test.odcs.yaml", "boiler-room.odcs.yaml");
 
         assertThat(blocks("text").get(0).strip()).isEqualTo(actual);

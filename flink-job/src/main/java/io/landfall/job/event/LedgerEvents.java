@@ -94,40 +94,41 @@ public final class LedgerEvents {
                                 file,
                                 Message.all(entry.codedNotes()),
                                 entry.timings().getOrDefault(LedgerEntry.ARRIVED, time))));
-            case SEALED ->
-                List.of(
-                        StageEvent.ofFile(
-                                file,
-                                time,
-                                new FileValidated(
-                                        file,
-                                        entry.rows(),
-                                        entry.rejectsByRule(),
-                                        entry.firstRejects(),
-                                        entry.notes(),
-                                        entry.codedNotes(),
-                                        FileReading.of(entry),
-                                        entry.sender())),
-                        StageEvent.ofFile(
-                                file,
-                                time,
-                                new FilePreprocessed(
-                                        file,
-                                        entry.rows().stored(),
-                                        entry.rows().skipped(),
-                                        entry.steps())),
-                        StageEvent.ofFile(
-                                file,
-                                time,
-                                new FileSealed(
-                                        file,
-                                        entry.rows(),
-                                        entry.contractVersion(),
-                                        entry.path(),
-                                        paths(entry, Part.Kind.CURATED),
-                                        paths(entry, Part.Kind.QUARANTINE),
-                                        !Unusual.of(entry).isEmpty())));
+            case SEALED -> stored(entry, time);
         };
+    }
+
+    private static List<StageEvent> stored(LedgerEntry entry, Instant time) {
+        FileRef file = entry.file();
+        return List.of(
+                StageEvent.ofFile(
+                        file,
+                        time,
+                        new FileValidated(
+                                file,
+                                entry.rows(),
+                                entry.rejectsByRule(),
+                                entry.firstRejects(),
+                                entry.notes(),
+                                entry.codedNotes(),
+                                FileReading.of(entry),
+                                entry.sender())),
+                StageEvent.ofFile(
+                        file,
+                        time,
+                        new FilePreprocessed(
+                                file, entry.rows().stored(), entry.rows().skipped(), entry.steps())),
+                StageEvent.ofFile(
+                        file,
+                        time,
+                        new FileSealed(
+                                file,
+                                entry.rows(),
+                                entry.contractVersion(),
+                                entry.path(),
+                                paths(entry, Part.Kind.CURATED),
+                                paths(entry, Part.Kind.QUARANTINE),
+                                !Unusual.of(entry).isEmpty())));
     }
 
     private static List<String> paths(LedgerEntry entry, Part.Kind kind) {
