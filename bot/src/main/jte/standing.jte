@@ -1,5 +1,6 @@
 @import io.landfall.bot.file.FileView
 @import io.landfall.bot.text.Texts
+@import io.landfall.contract.edit.FileHints
 @import java.util.List
 @param Texts texts
 @param FileView file
@@ -8,4 +9,8 @@
   <small>${texts.get("waits-for")} <bdi>${texts.said(file.message())}</bdi></small>
 @elseif(List.of("failed", "asking", "unusual").contains(file.state()) || file.replacedBy().isPresent())
   <small><bdi>${texts.said(file.message())}</bdi></small>
+@endif
+!{List<String> unknown = FileHints.unknownColumns(file.notes());}
+@if(!unknown.isEmpty())
+  <small><a href="/files/${file.file().key()}#new-columns"><bdi>${texts.get("editor.new-columns", unknown.size(), String.join(", ", unknown.stream().limit(5).toList()))}</bdi></a></small>
 @endif

@@ -112,6 +112,14 @@ class OverviewTest {
     }
 
     @Test
+    void asksForNoAttentionToAFileThatAPersonRefused() throws Exception {
+        try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
+            offices.lone.take(List.of(TestEvents.failed(TestEvents.file("copy.csv"), "refused", "it is not stored")));
+            assertThat(offices.overview()).contains("Nothing needs attention");
+        }
+    }
+
+    @Test
     void refusesAnUploadForAnUnknownSenderOrUnderAHiddenName() throws Exception {
         try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
             FileRef file = offices.seal("south/a.csv", "Юг", 1);

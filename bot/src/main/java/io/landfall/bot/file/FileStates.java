@@ -99,6 +99,11 @@ public final class FileStates {
         if (known == 0 || state.waiting().isPresent()) {
             markNewest(transaction, state.file().fileId());
         }
+        if (state.failed().filter(end -> end.reason().equals("refused")).isPresent()) { // by a person's answer
+            transaction.update(
+                    "update landed_file set dismissed_in = stage where file_key = ?",
+                    state.file().key());
+        }
         list(transaction, state.file());
     }
 
