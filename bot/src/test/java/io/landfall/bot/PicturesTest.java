@@ -117,7 +117,7 @@ class PicturesTest {
 
         browser.await("[data-zoom=later]").click();
         browser.await(READY + ".span", "– Apr 17, 2026, 09:22");
-        assertThat(texts("figcaption").get(0)).endsWith("… 10");
+        assertThat(texts("figcaption").get(0)).containsPattern("… 9\\.\\d$");
         browser.await("[data-zoom=whole]").click();
         browser.await(READY + ".span", "09:40:00");
 
@@ -149,7 +149,7 @@ class PicturesTest {
                 .containsExactly(
                         "January 2026 20 2,100,002.10",
                         "February 2026 20 4,200,004.20",
-                        "March 2026 20 -210,000",
+                        "March 2026 20 -210,000.00",
                         "Total 60 6,090,006.30");
 
         new Select(browser.await("#picture-month")).selectByValue("2026-01");

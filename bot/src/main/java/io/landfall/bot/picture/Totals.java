@@ -1,6 +1,7 @@
 package io.landfall.bot.picture;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.List;
@@ -115,7 +116,11 @@ public record Totals(
                         "SELECT coalesce(" + label + ", ''), count(*), " + sum + ", sum(count(*)) OVER (), sum(" + sum
                                 + ") OVER () FROM " + rows.source() + grouping,
                         row -> Map.entry(
-                                new Bar(row.getString(1), row.getLong(2), row.getBigDecimal(3)),
+                                new Bar(
+                                        row.getString(1),
+                                        row.getLong(2),
+                                        row.getBigDecimal(3)
+                                                .setScale(row.getBigDecimal(5).scale(), RoundingMode.UNNECESSARY)),
                                 new Bar("", row.getLong(4), row.getBigDecimal(5))),
                         arguments);
         return withTotal.stream()

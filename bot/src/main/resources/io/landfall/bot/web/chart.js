@@ -45,6 +45,7 @@ function nearest(times, x) {
 export class Chart {
   plots = [];
   marks = [];
+  formats = {};
 
   /** Calls zoom(from, to) when someone selects a time. */
   constructor(root, zoom) {
@@ -72,8 +73,12 @@ export class Chart {
 
   /** Times without a zone are shown as they are written, the others in the reader's zone. */
   format(x, options) {
-    return this.kind === "NUMBER" ? exact.format(x)
-      : new Date(Math.round(x * 1000)).toLocaleString(language, { ...options, hourCycle: "h23", timeZone: this.kind === "INSTANT" ? undefined : "UTC" });
+    if (this.kind === "NUMBER") {
+      return exact.format(x);
+    }
+    const key = JSON.stringify(options);
+    this.formats[key] ??= new Intl.DateTimeFormat(language, { ...options, hourCycle: "h23", timeZone: this.kind === "INSTANT" ? undefined : "UTC" });
+    return this.formats[key].format(Math.round(x * 1000));
   }
 
   time(x) {
@@ -169,10 +174,11 @@ export class Chart {
   }
 
   axes() {
+    const length = this.span.to - this.span.from;
     const line = { stroke: this.style("--line"), width: 1 };
     const both = { stroke: this.style("--quiet"), grid: line, ticks: { ...line, size: 4 } };
     return [
-      { ...both, size: 26, space: 90, values: (plot, ticks, axis, space, step) => ticks.map((x) => this.tick(x, step)) },
+      { ...both, size: 26, space: length > 600 && length < 28 * DAY ? 56 : 84, values: (plot, ticks, axis, space, step) => ticks.map((x) => this.tick(x, step)) },
       { ...both, size: 68, values: (plot, ticks) => ticks.map((y) => (Math.abs(y) < 1e6 ? exact : compact).format(y)) },
     ];
   }

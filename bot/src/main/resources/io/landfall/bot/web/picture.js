@@ -4,6 +4,9 @@
   const FIRST_PICKED = 3;
   const CHECK_MILLIS = 2000;
 
+  /** So long after the page's last change, the rows are checked only once in this time. */
+  const QUIET_MILLIS = 20000;
+
   /** New ends of the visible time, as shares of its length. */
   const ZOOMS = { in: [0.25, 0.75], out: [-0.5, 1.5], earlier: [-0.5, 0.5], later: [0.5, 1.5] };
 
@@ -11,6 +14,8 @@
     choices = {};
     picked = {};
     millis = 0;
+    changedAt = 0;
+    checkedAt = 0;
 
     constructor(section) {
       this.section = section;
@@ -52,7 +57,9 @@
     async watch() {
       while (this.section.isConnected && this.version) {
         await new Promise((resume) => setTimeout(resume, Math.max(this.isShown ? CHECK_MILLIS : CHECK_MILLIS / 4, 5 * this.millis)));
-        if (!document.hidden) {
+        const now = performance.now();
+        if (!document.hidden && (now - this.changedAt < QUIET_MILLIS || now - this.checkedAt > QUIET_MILLIS)) {
+          this.checkedAt = now;
           const version = await this.ask("/version", []).then((answer) => answer.text(), () => "unknown");
           if (version !== this.version && !this.running) {
             await this.run(this.load);
@@ -177,6 +184,9 @@
     if (section && section !== picture?.section) {
       picture?.chart?.close();
       picture = new Picture(section);
+    }
+    if (picture) {
+      picture.changedAt = performance.now();
     }
   };
   document.addEventListener("renewed", start);

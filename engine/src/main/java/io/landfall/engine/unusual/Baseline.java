@@ -6,9 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The usual files of a dataset, of which the newest are what another file is compared with. */
@@ -20,8 +18,8 @@ public final class Baseline {
     public static final int MIN_FILES = 3;
 
     private final Standing standing;
-    private final NavigableSet<Profile> all = new TreeSet<>(Profile.ORDER.reversed());
-    private final Map<Optional<String>, NavigableSet<Profile>> bySender = new HashMap<>();
+    private final List<Profile> all = new ArrayList<>();
+    private final Map<Optional<String>, List<Profile>> bySender = new HashMap<>();
 
     /** Knows which files were withdrawn or replaced. */
     @FunctionalInterface
@@ -37,12 +35,21 @@ public final class Baseline {
 
     /** Adds a file that looked usual, or that someone has confirmed. */
     public void add(Profile file) {
-        all.add(file);
-        ofSender(file).add(file);
+        insert(all, file);
+        insert(ofSender(file), file);
     }
 
-    private NavigableSet<Profile> ofSender(Profile file) {
-        return bySender.computeIfAbsent(file.sender(), any -> new TreeSet<>(all.comparator()));
+    /** Keeps the earliest first. Most files come in their order. */
+    private static void insert(List<Profile> files, Profile file) {
+        int place = files.size();
+        while (place > 0 && Profile.ORDER.compare(files.get(place - 1), file) > 0) {
+            place--;
+        }
+        files.add(place, file);
+    }
+
+    private List<Profile> ofSender(Profile file) {
+        return bySender.computeIfAbsent(file.sender(), any -> new ArrayList<>());
     }
 
     /** The newest files of a file's sender, or those of all senders while that one has sent few. The newest is first. */
@@ -56,12 +63,10 @@ public final class Baseline {
                 : Stream.concat(newest(all).stream(), own.stream()).distinct().toList();
     }
 
-    private List<Profile> newest(NavigableSet<Profile> files) throws IOException {
+    private List<Profile> newest(List<Profile> files) throws IOException {
         List<Profile> newest = new ArrayList<>(MAX_FILES);
-        for (Profile file : files) {
-            if (newest.size() == MAX_FILES) {
-                break;
-            }
+        for (int place = files.size() - 1; place >= 0 && newest.size() < MAX_FILES; place--) {
+            Profile file = files.get(place);
             if (standing.counts(file.file())) {
                 newest.add(file);
             }

@@ -25,7 +25,7 @@ public record ColumnFigures(
 
     /** Copies the map. */
     public ColumnFigures {
-        values = Map.copyOf(values);
+        values = values.isEmpty() ? Map.of() : Map.copyOf(values);
     }
 
     /** Natural logarithm of the geometric mean, which a few very large numbers hardly move. Needs a number other than 0. */

@@ -4,10 +4,8 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.engine.validation.ColumnVector;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Collects the {@link ColumnFigures} of one column. */
@@ -20,8 +18,11 @@ final class ColumnSampler {
 
     private static final long LOG_OF_ONE = Double.doubleToRawLongBits(1) >>> LOG_SHIFT;
 
+    private static final double LOG_OF_TEN = Math.log(10) / Math.log(2);
+
     private final Column column;
-    private final List<Value> values = new ArrayList<>();
+    private final Value[] values = new Value[ColumnFigures.MAX_VALUES];
+    private int listed;
     private boolean isList = true;
     private long filled;
     private long nonZero;
@@ -35,9 +36,11 @@ final class ColumnSampler {
 
     private static final class Value {
         private final byte[] text;
+        private final int hash;
         private int count = 1;
 
-        Value(byte[] text) {
+        Value(byte[] text, int hash) {
+            this.hash = hash;
             this.text = text;
         }
     }
@@ -79,17 +82,22 @@ final class ColumnSampler {
     }
 
     private void addText(byte[] bytes, int from, int to) {
-        for (Value known : values) {
-            if (Arrays.equals(known.text, 0, known.text.length, bytes, from, to)) {
+        int hash = 0;
+        for (int at = Math.max(from, to - Long.BYTES); at < to; at++) {
+            hash = 31 * hash + bytes[at];
+        }
+        for (int place = 0; place < listed; place++) {
+            Value known = values[place];
+            if (known.hash == hash && Arrays.equals(known.text, 0, known.text.length, bytes, from, to)) {
                 known.count++;
                 return;
             }
         }
-        isList = values.size() < ColumnFigures.MAX_VALUES && to - from <= MAX_VALUE_BYTES;
+        isList = listed < ColumnFigures.MAX_VALUES && to - from <= MAX_VALUE_BYTES;
         if (isList) {
-            values.add(new Value(Arrays.copyOfRange(bytes, from, to)));
+            values[listed++] = new Value(Arrays.copyOfRange(bytes, from, to), hash);
         } else {
-            values.clear();
+            listed = 0;
         }
     }
 
@@ -113,11 +121,12 @@ final class ColumnSampler {
 
     ColumnFigures figures() {
         Map<String, Integer> counts = new HashMap<>();
-        for (Value value : values) {
+        for (int place = 0; place < listed; place++) {
+            Value value = values[place];
             counts.put(new String(value.text, StandardCharsets.UTF_8), value.count);
         }
         int scale = column.type() instanceof ColumnType.Decimal decimal ? decimal.scale() : 0;
-        long logOfScale = Math.round(scale * ColumnFigures.LOG_UNITS * Math.log(10) / Math.log(2));
+        long logOfScale = Math.round(scale * ColumnFigures.LOG_UNITS * LOG_OF_TEN);
         long perDay = column.type() instanceof ColumnType.Timestamp ? MICROS_PER_DAY : 1;
         boolean hasDays = first <= last;
         return new ColumnFigures(

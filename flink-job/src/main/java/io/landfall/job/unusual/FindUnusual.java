@@ -11,7 +11,9 @@ import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.manifest.Manifest;
 import io.landfall.engine.unusual.Baseline;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,12 +40,14 @@ public final class FindUnusual {
     private final Hdfs hdfs;
     private final FileHistory history;
     private final ComparisonLog log;
+    private final PinnedContracts contracts;
 
     /** Compares with the files on this file system. */
     public FindUnusual(Hdfs hdfs) {
         this.hdfs = hdfs;
         this.history = new FileHistory(hdfs);
         this.log = new ComparisonLog(hdfs);
+        this.contracts = new PinnedContracts(hdfs);
     }
 
     /** A file that has passed all rules of its contract. */
@@ -114,7 +119,8 @@ public final class FindUnusual {
     private Compared compare(
             Manifest manifest, DatasetContract contract, List<Candidate> files, Collection<Compared> known)
             throws IOException {
-        Map<FileRef, Boolean> counting = new HashMap<>();
+        // Asked two dozen times for each file, always with the profiles' own instances.
+        IdentityHashMap<FileRef, Boolean> counting = new IdentityHashMap<>();
         Baseline baseline = new Baseline(file -> {
             Boolean counts = counting.get(file);
             if (counts == null) {
@@ -123,7 +129,10 @@ public final class FindUnusual {
             }
             return counts;
         });
-        known.forEach(unit -> unit.usual().forEach(baseline::add));
+        known.stream()
+                .flatMap(unit -> unit.usual().stream())
+                .sorted(Profile.ORDER)
+                .forEach(baseline::add);
         Map<String, List<Message>> notes = new HashMap<>();
         List<Profile> usual = new ArrayList<>();
         for (Candidate candidate : files.stream()
@@ -143,7 +152,7 @@ public final class FindUnusual {
         return new Compared(manifest.landedAt(), notes, usual);
     }
 
-    /** Processing a file again raises no new doubt about it, and ends none for want of files to compare it with. */
+    /** Processing a file again raises no new doubt about it, and ends one only if its values may have changed. */
     private List<Message> notes(Candidate candidate, Baseline baseline, DatasetContract contract) throws IOException {
         Profile profile = candidate.profile();
         Optional<LedgerEntry> before = storedBefore(candidate.file());
@@ -162,7 +171,20 @@ public final class FindUnusual {
         long earlier = others.stream()
                 .filter(peer -> Profile.ORDER.compare(peer, profile) < 0)
                 .count();
-        return earlier < Baseline.MIN_FILES && found.stream().noneMatch(Unusual::isReason) ? reasons : found;
+        boolean mayEnd = earlier >= Baseline.MIN_FILES && !isReadAlike(before.get(), candidate.file(), contract);
+        return mayEnd || found.stream().anyMatch(Unusual::isReason) ? found : reasons;
+    }
+
+    private boolean isReadAlike(LedgerEntry before, LandedFile file, DatasetContract contract) throws IOException {
+        DatasetContract old = contracts.of(contract.dataset(), before.contractSha256());
+        return before.corrections().equals(file.corrections())
+                && before.layout()
+                        .map(TableLayout::answers)
+                        .equals(file.layout().map(TableLayout::answers))
+                && old.columns().equals(contract.columns())
+                && old.csv().equals(contract.csv())
+                && old.reading().equals(contract.reading())
+                && old.preprocess().equals(contract.preprocess());
     }
 
     /** The entry by which rows of the same content count. */
