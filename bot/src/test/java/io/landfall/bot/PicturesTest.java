@@ -6,6 +6,7 @@ import io.landfall.bot.table.RowsDatabase;
 import io.landfall.bot.web.WebServer;
 import io.landfall.chat.Browser;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -176,6 +177,26 @@ class PicturesTest {
         browser.await(READY + ".span", "Time, s: 0.5 – 100");
         assertThat(texts("figcaption bdi")).containsExactlyInAnyOrder("<i>north: 8 … 9.5", "o'hare: 6 … 7.5");
         assertThat(PageFit.problems(browser, "picture-sensors")).isEmpty();
+    }
+
+    @Test
+    void readsManyRowsOnlyOnRequestAndSaysWhatIsMissing() {
+        for (String name : List.of("large", "old")) {
+            PictureRows.list(
+                    bot.database,
+                    10 + name.length(),
+                    new FileRef("drive", FileRef.idOf("drive", name), 1, name),
+                    2_000_000);
+        }
+        bot.database.change(
+                transaction -> transaction.update("UPDATE landfall.files SET status = 'expired' WHERE name = 'old'"));
+        open("en", "/datasets/drive");
+
+        browser.await(READY + ".hint", "4,024,000 rows");
+        browser.await(READY + "button").click();
+
+        browser.await(READY + ".message", "1 file is not shown");
+        browser.await("figcaption", "-10 … 99");
     }
 
     @ParameterizedTest
