@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -171,7 +172,9 @@ class AnswersTest {
 
         assertThat(rows(corrected)).endsWith("Лесной|2025-07-08|1.25", "Речной|2025-09-10|4.5");
         assertThat(corrected.layout()).isEqualTo(first.layout());
-        assertThat(corrected.notes()).isEqualTo(first.notes());
+        assertThat(corrected.notes())
+                .isEqualTo(Stream.concat(first.notes().stream(), Stream.of("2 rows corrected by hand"))
+                        .toList());
         assertThat(send("proof", "verify", file(first)).outcome()).isEqualTo(Outcome.DONE);
 
         send("wrong", "reopen", file(first));
