@@ -65,6 +65,19 @@ class SheetsTest {
     }
 
     @Test
+    void findsDeclaredColumnsBelowTheNameOfTheirGroup() throws IOException {
+        WrittenBook book = new WrittenBook()
+                .sheet("Март")
+                .row("Sales of March")
+                .row("Day", "Shop", "Sold", "")
+                .row("", "", "Pieces", "Amount")
+                .row(LocalDate.of(2025, 3, 1), "North", 3, 700.5)
+                .row(LocalDate.of(2025, 3, 2), "South", 4, 20.25);
+
+        assertThat(Reading.of(ASK, book).rows()).isEqualTo(MARCH);
+    }
+
+    @Test
     void aDeclaredSheetDecides() throws IOException {
         Reading read = Reading.of(Reading.contract(COLUMNS, "format: xlsx", "reading: ask", "sheet: 2"), twoMonths());
 

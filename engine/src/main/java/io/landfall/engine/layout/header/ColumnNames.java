@@ -14,7 +14,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -131,6 +133,32 @@ public final class ColumnNames {
                 || contract.reading().aliasesOf(column).contains(name);
     }
 
+    /** A field below the name of a group goes by its own cell, if only that is a column's name and no other field has it. */
+    private Frame withoutGroups(Frame frame) {
+        if (frame.header().size() < 2) {
+            return frame;
+        }
+        List<String> own = IntStream.range(0, frame.names().size())
+                .mapToObj(field -> HeaderKey.tidy(frame.header().stream()
+                        .map(row -> row.text(field))
+                        .reduce("", (upper, lower) -> lower.isEmpty() ? upper : lower)))
+                .toList();
+        int[] byOwn = match(own);
+        if (IntStream.of(byOwn).allMatch(column -> column < 0)) {
+            return frame;
+        }
+        int[] byJoined = match(frame.names());
+        Set<Integer> taken = IntStream.of(byJoined).boxed().collect(Collectors.toSet());
+        Map<String, Long> uses = own.stream().collect(Collectors.groupingBy(name -> name, Collectors.counting()));
+        return frame.withNames(IntStream.range(0, own.size())
+                .mapToObj(field -> byJoined[field] < 0
+                                && !taken.contains(byOwn[field])
+                                && uses.getOrDefault(own.get(field), 0L) == 1
+                        ? own.get(field)
+                        : frame.names().get(field))
+                .toList());
+    }
+
     /** The header with the most names of columns; the first and lowest of equals. Empty if no row has any. */
     public Optional<Frame> findHeader(List<Row> head) {
         Optional<Frame> best = Optional.empty();
@@ -140,7 +168,7 @@ public final class ColumnNames {
             for (int from = to - 1;
                     from >= Math.max(0, to - MAX_HEIGHT) && head.get(from).size() > most;
                     from--) {
-                Frame frame = Frame.of(head, from, to);
+                Frame frame = withoutGroups(Frame.of(head, from, to));
                 int count = count(frame.names());
                 if (count > most) {
                     best = Optional.of(frame);
