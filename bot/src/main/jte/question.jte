@@ -1,12 +1,19 @@
 @import io.landfall.bot.file.ShownQuestion
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.answer.Choices
+@import io.landfall.contract.answer.Replacing
 @import io.landfall.contract.reading.Question
 @import java.util.List
 @param Texts texts
 @param ShownQuestion asked
 <div class="question">
-  <p class="text"><bdi>${texts.said(asked.question().text())}</bdi></p>
+  !{var difference = Replacing.difference(asked.question().text());}
+  @if(difference.isEmpty())
+    <p class="text"><bdi>${texts.said(asked.question().text())}</bdi></p>
+  @else
+    <p class="text"><bdi>${texts.said(asked.question().text().with("difference", List.of()))}</bdi></p>
+    <ul>@for(var line : difference)<li><bdi>${texts.said(line)}</bdi></li>@endfor</ul>
+  @endif
   !{boolean isDifference = asked.question().kind() == Question.Kind.REPLACES;}
   <div class="choices${isDifference ? " difference" : ""}">
     @for(int place = 0; place < asked.question().choices().size(); place++)
@@ -19,7 +26,7 @@
               <thead><tr>@for(String column : choice.columns())<th scope="col"><bdi>${column}</bdi></th>@endfor</tr></thead>
               <tbody>
                 @for(List<String> row : choice.rows())
-                  <tr>@for(String value : row)<td>!{String[] both = value.split(" → ", -1);}@if(isDifference && both.length == 2)<del><bdi>${texts.cell(both[0])}</bdi></del> <ins><bdi>${texts.cell(both[1])}</bdi></ins>@else<bdi>${value}</bdi>@endif</td>@endfor</tr>
+                  <tr>@for(String value : row)<td>!{String[] both = value.split(" → ", -1);}@if(isDifference && both.length == 2)<del><bdi>${texts.cell(both[0])}</bdi></del> <ins><bdi>${texts.cell(both[1])}</bdi></ins>@else<bdi>${isDifference ? texts.cell(value) : value}</bdi>@endif</td>@endfor</tr>
                 @endfor
               </tbody>
             </table>
@@ -27,7 +34,7 @@
           @if(isDifference)<small>${texts.get("replace.legend")}</small>@endif
         @endif
         <p class="actions">
-          <button class="${choice.value().equals(Question.REFUSE) ? "danger" : "main"}" data-post="/files/${asked.file().key()}/answer/${asked.action(place, false)}">${texts.get("question.choose", asked.count())}</button>
+          <button class="${choice.value().equals(Question.REFUSE) ? "danger" : "main"}" data-post="/files/${asked.file().key()}/answer/${asked.action(place, false)}">${isDifference ? texts.get("replace.answer." + choice.value()) : texts.get("question.choose", asked.count())}</button>
           @if(Choices.canLast(asked.question(), choice))
             <button data-post="/files/${asked.file().key()}/answer/${asked.action(place, true)}">${texts.get("question.lasting")}</button>
           @endif

@@ -65,6 +65,9 @@ class ReplacementTest {
                         "",
                         "confirmed",
                         "",
+                        "named",
+                        ASK + ", {property: landfall.delivery, value: [day]}, {property: landfall.senders,"
+                                + " value: [{name: North, files: 'north*'}, {name: South, files: 'south*'}]}",
                         "delivered",
                         DELIVERY,
                         "together",
@@ -224,6 +227,17 @@ class ReplacementTest {
 
         assertThat(Unusual.of(job.closed("confirmed", "more.csv", 2))).isEmpty();
         assertThat(counting("confirmed")).containsExactly("march.csv", "more.csv");
+    }
+
+    @Test
+    void onlyTheSameSenderReplacesWithoutAQuestion() throws Exception {
+        send("named", "north.csv", sales("north", 3, 10));
+        send("named", "south.csv", sales("south", 3, 10));
+        send("named", "north-2.csv", sales("north", 3, 11));
+
+        assertThat(send("named", "unknown.csv", sales("west", 3, 10)).question())
+                .isPresent();
+        assertThat(counting("named")).containsExactly("north-2.csv", "south.csv");
     }
 
     @Test

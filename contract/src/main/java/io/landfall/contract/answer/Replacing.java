@@ -3,6 +3,7 @@ package io.landfall.contract.answer;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import java.util.List;
 import java.util.Optional;
 
 /** The question whether a file replaces another, and the messages by which pages and chats know what came of it. */
@@ -40,6 +41,16 @@ public final class Replacing {
         return question.startsWith(PREFIX) && parts.length == 3
                 ? Optional.of(new Content(parts[1], parts[2]))
                 : Optional.empty();
+    }
+
+    /** The sentences about the difference in the text of a question; none if it is another question, or was shortened. */
+    public static List<Message> difference(Message question) {
+        return question.code().equals("replace.question") && question.values().get("difference") instanceof List<?> all
+                ? all.stream()
+                        .filter(Message.class::isInstance)
+                        .map(Message.class::cast)
+                        .toList()
+                : List.of();
     }
 
     /** The name of the file that replaced one, by the reason for which that one no longer counts. */

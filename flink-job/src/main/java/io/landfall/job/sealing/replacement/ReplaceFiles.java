@@ -95,7 +95,10 @@ final class ReplaceFiles {
                 || file.answers().keySet().stream()
                         .anyMatch(question -> question.startsWith(Question.Kind.SAME_ROWS.topic("")));
         for (Match match : matches) {
-            if (match.candidate().identity() == Identity.SAME && !isAdded && hasOneSender(file, match.entry())) {
+            if (match.candidate().identity() == Identity.SAME
+                    && !isAdded
+                    && file.sender().equals(match.entry().sender())
+                    && (file.sender().isPresent() || contract.senders().all().isEmpty())) {
                 if (answers.isEmpty() && FileOrder.of(file).compareTo(FileOrder.of(match.entry())) < 0) {
                     entry.replacedBy(Successor.of(match.entry()));
                     return;
@@ -152,7 +155,7 @@ final class ReplaceFiles {
     private Optional<Comparison> repeated(LedgerEntry file, List<Match> matches, boolean usesKeys) throws IOException {
         for (Match match : matches) {
             Candidate candidate = match.candidate();
-            boolean isOwn = hasOneSender(file, match.entry());
+            boolean isOwn = mayHaveOneSender(file, match.entry());
             boolean byDelivery = isOwn && candidate.identity() != Identity.OTHER;
             boolean byKeys = isOwn && usesKeys && candidate.keys() > 0;
             if (byDelivery || byKeys || candidate.rows() > 0) {
@@ -169,7 +172,7 @@ final class ReplaceFiles {
         return Optional.empty();
     }
 
-    private static boolean hasOneSender(LedgerEntry one, LedgerEntry other) {
+    private static boolean mayHaveOneSender(LedgerEntry one, LedgerEntry other) {
         return one.sender().equals(other.sender()) || one.sender().isEmpty();
     }
 
