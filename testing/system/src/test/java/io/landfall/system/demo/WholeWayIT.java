@@ -4,6 +4,7 @@ import static io.landfall.system.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.landfall.chat.Browser;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Document;
 import io.landfall.contract.event.EventData.FileProgress;
@@ -403,6 +404,14 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
     @Order(10)
     void leadsFromAnUnknownFileToCorrectedRowsAndAReportInABrowser() throws Exception {
         new PageTrial(cluster.system().pageAddress(), folder).run();
+    }
+
+    @Test
+    @Order(10)
+    void collectsAMonthlyTableFromTwoOfficesByThePageAlone() throws Exception {
+        try (Browser browser = Browser.start(folder.resolve("offices"), false)) {
+            new OfficesTrial(browser, cluster.system().pageAddress(), folder, published).run();
+        }
     }
 
     @Test
