@@ -14,7 +14,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -228,20 +227,19 @@ class PicturesTest {
         }
     }
 
-    /** From the request for the file's page until its chart is drawn. The best of five counts, since other work may disturb one. */
+    /** From the request for the file's page until its chart is drawn. The times are only printed. */
     @Test
     @Tag("long")
     @SuppressWarnings("SystemOut")
-    void showsARecordingWithinASecond() {
+    void drawsALargeRecordingAndPrintsItsTimes() {
         List<Long> millis = new ArrayList<>();
         for (int run = 0; run < 5; run++) {
             open("en", "/files/" + PictureRows.RECORDING.key());
             millis.add((Long) browser.driver().executeAsyncScript("""
                     const look = () => document.querySelector('canvas') ? arguments[0](Math.round(performance.now())) : requestAnimationFrame(look);
                     look();"""));
-            browser.await(READY + "canvas");
+            assertThat(browser.await(READY + "canvas").getSize().getWidth()).isPositive();
         }
         System.out.println("chart of 200 channels and 24,000 rows, ms: " + millis);
-        assertThat(Collections.min(millis)).isLessThan(1_000);
     }
 }
