@@ -14,6 +14,7 @@ import java.util.List;
  * @param remark what was seen, for people; empty if there is nothing to say
  * @param values what distinguishes them
  * @param nullWords words for a missing value
+ * @param aliases other headers
  * @param unpivot its key in {@code landfall.unpivot}; empty if it has none
  */
 record ColumnDraft(
@@ -26,6 +27,7 @@ record ColumnDraft(
         String remark,
         Values values,
         List<String> nullWords,
+        List<String> aliases,
         String unpivot) {
 
     /** What is special about the values of a column. */

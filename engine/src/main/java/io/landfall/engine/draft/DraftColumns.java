@@ -245,6 +245,7 @@ final class DraftColumns {
                     decision.remark(),
                     isKey ? Values.KEY : decision.values(),
                     type.equals("string") ? List.of() : List.copyOf(column.missingWords),
+                    isUnclear ? List.of() : aliases(column.header, first, headers.keySet()),
                     column.unpivot));
         }
         if (drafts.isEmpty()) {
@@ -261,9 +262,21 @@ final class DraftColumns {
                     "the name of the sheet",
                     Values.SHEET,
                     List.of(),
+                    List.of(),
                     ""));
         }
         return drafts;
+    }
+
+    /** Other senders often leave out the name of the group above a header. Units and numbers name nothing by themselves. */
+    private static List<String> aliases(String header, FoundTable table, Set<String> headers) {
+        int field = table.names().indexOf(header);
+        String own = field < 0 ? "" : table.ownNames().get(field);
+        return own.matches("\\p{Lu}\\p{L}{3}.{0,60}")
+                        && !headers.contains(HeaderKey.tidy(own))
+                        && !Periods.isPeriod(own)
+                ? List.of(own)
+                : List.of();
     }
 
     private Map<String, Long> frequencies(UnaryOperator<String> part) {

@@ -162,6 +162,9 @@ final class DraftWriter {
         if (column.position() > 0) {
             properties.add("{property: landfall.position, value: " + column.position() + "}");
         }
+        if (!column.aliases().isEmpty()) {
+            properties.add("{property: landfall.aliases, value: " + list(column.aliases()) + "}");
+        }
         if (!column.nullWords().isEmpty()) {
             properties.add("{property: landfall.nullWords, value: " + list(column.nullWords()) + "}");
         }

@@ -38,6 +38,7 @@ import java.util.stream.IntStream;
  *
  * @param place what {@code landfall.rows} declares; empty if nothing
  * @param dialect without the notation of values
+ * @param ownNames the names without those of their groups; empty texts where these are not unique
  * @param units for each field what the row of units says
  * @param rows those of data
  * @param positions for each field of a sheet the number of its column, from 1; otherwise empty
@@ -47,6 +48,7 @@ record FoundTable(
         String place,
         CsvDialect dialect,
         List<String> names,
+        List<String> ownNames,
         List<String> units,
         Grid rows,
         List<Integer> positions) {
@@ -101,6 +103,7 @@ record FoundTable(
                 "",
                 dialect.around(header, Optional.empty()),
                 frame.names(),
+                frame.ownNames(),
                 IntStream.range(0, frame.names().size()).mapToObj(frame::unit).toList(),
                 TableFinder.rows(body, frame),
                 positions);
@@ -120,6 +123,7 @@ record FoundTable(
                         ? syntax.place()
                         : "",
                 CsvDialect.DEFAULT,
+                names,
                 names,
                 Collections.nCopies(names.size(), ""),
                 new RecordGrid(() -> Formats.open(cells, container, source.format(), table)),

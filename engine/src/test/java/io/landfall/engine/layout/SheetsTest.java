@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import org.apache.poi.ss.util.CellRangeAddress;
 import org.junit.jupiter.api.Test;
 
 class SheetsTest {
@@ -75,6 +76,15 @@ class SheetsTest {
                 .row(LocalDate.of(2025, 3, 2), "South", 4, 20.25);
 
         assertThat(Reading.of(ASK, book).rows()).isEqualTo(MARCH);
+        book.and(merged -> List.of("A2:A3", "B2:B3", "C2:D2")
+                .forEach(range -> merged.getSheetAt(0).addMergedRegion(CellRangeAddress.valueOf(range))));
+        assertThat(Reading.of(
+                                Reading.draft(Reading.file("a.xlsx", book.xlsx()))
+                                        .contract(),
+                                month(new WrittenBook(), "Март", 3))
+                        .rows())
+                .as("a plain header under the draft of this one")
+                .isEqualTo(MARCH);
     }
 
     @Test

@@ -138,22 +138,18 @@ public final class ColumnNames {
         if (frame.header().size() < 2) {
             return frame;
         }
-        List<String> own = IntStream.range(0, frame.names().size())
-                .mapToObj(field -> HeaderKey.tidy(frame.header().stream()
-                        .map(row -> row.text(field))
-                        .reduce("", (upper, lower) -> lower.isEmpty() ? upper : lower)))
-                .toList();
+        List<String> own = frame.ownNames();
         int[] byOwn = match(own);
         if (IntStream.of(byOwn).allMatch(column -> column < 0)) {
             return frame;
         }
         int[] byJoined = match(frame.names());
         Set<Integer> taken = IntStream.of(byJoined).boxed().collect(Collectors.toSet());
-        Map<String, Long> uses = own.stream().collect(Collectors.groupingBy(name -> name, Collectors.counting()));
+
         return frame.withNames(IntStream.range(0, own.size())
                 .mapToObj(field -> byJoined[field] < 0
                                 && !taken.contains(byOwn[field])
-                                && uses.getOrDefault(own.get(field), 0L) == 1
+                                && !own.get(field).isEmpty()
                         ? own.get(field)
                         : frame.names().get(field))
                 .toList());

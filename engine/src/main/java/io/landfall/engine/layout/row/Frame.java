@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -52,6 +54,19 @@ public record Frame(List<Row> titles, List<Row> header, List<Row> units, List<St
             names.add(begun ? HeaderKey.tidy(String.join(" ", current)) : "");
         }
         return names;
+    }
+
+    /** For each field its lowest cell of the header, without the names of groups; empty if another field has the same. */
+    public List<String> ownNames() {
+        List<String> own = IntStream.range(0, names.size())
+                .mapToObj(field -> HeaderKey.tidy(header.stream()
+                        .map(row -> row.text(field))
+                        .reduce("", (upper, lower) -> lower.isEmpty() ? upper : lower)))
+                .toList();
+        Map<String, Long> uses = own.stream().collect(Collectors.groupingBy(name -> name, Collectors.counting()));
+        return own.stream()
+                .map(name -> uses.getOrDefault(name, 0L) == 1 ? name : "")
+                .toList();
     }
 
     /** The number of cells that the rows with most of the values have. */
