@@ -2,6 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.bot.web.WebServer;
 import io.landfall.chat.Browser;
 import io.landfall.contract.dataset.ReadingRules;
@@ -13,10 +14,12 @@ import io.landfall.contract.edit.EditWords;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import io.landfall.contract.store.ColumnMatches;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ProposedContract;
@@ -57,6 +60,7 @@ final class EditorInTheBrowserTest {
                 properties:
                   - {name: day, physicalName: День, logicalType: date}
                   - {name: weight, physicalName: "Вес, т", logicalType: integer}
+                  - {name: remark, physicalName: Весовая Примечание, logicalType: string}
                   - {name: field, physicalName: Поле, logicalType: string}
             """;
 
@@ -176,7 +180,7 @@ final class EditorInTheBrowserTest {
                         "Заря.csv",
                         1,
                         1,
-                        sample(FARM, "2026-07-02", "38", "Дальнее"),
+                        sample(FARM, "2026-07-02", "38", "сухое", "Дальнее"),
                         List.of(),
                         List.of(),
                         Map.of(),
@@ -198,8 +202,33 @@ final class EditorInTheBrowserTest {
         click("#match button");
 
         ReadingRules reading = applied(answer("join")).contract().reading();
-        assertThat(reading.aliases()).isEqualTo(Map.of("tons", List.of("Вес, т")));
+        assertThat(reading.aliases())
+                .isEqualTo(Map.of("tons", List.of("Вес, т"), "note", List.of("Весовая Примечание")));
         assertThat(reading.ignoredColumns()).containsExactly("Поле");
+        browser.await("#drop");
+    }
+
+    @Test
+    void showsANewColumnInTheListAndKeepsItWithOneClick() throws Exception {
+        FileRef file = TestEvents.file("july.csv");
+        hdfs.write(Layout.sample(file), sample(HARVEST, "2026-07-01", "Т-18", "40", ""));
+        Message note = Message.of("note.unknown-columns")
+                .with("columns", Phrases.first(List.of(Message.text("'<i>Сорт'")), 1));
+        StageEvent validated = TestEvents.validated(file);
+        ObjectNode data = Json.mapper().valueToTree(validated.data());
+        data.putPOJO("notes", List.of(note.english())).putPOJO("codedNotes", List.of(note));
+        bot.take(List.of(
+                TestEvents.arrived(file),
+                TestEvents.landed(file),
+                StageEvent.ofFile(file, validated.time(), Json.read(Json.bytes(data), EventData.FileValidated.class)),
+                TestEvents.sealed(file)));
+
+        open("ru", "/");
+        browser.await("small a", "<i>Сорт").click();
+        browser.await("#new-columns");
+        PageFit.check(browser);
+        click("#new-columns .main");
+        assertThat(answer("extend")).isEqualTo(Map.of("dataset", file.dataset(), "fileId", file.fileId()));
         browser.await("#drop");
     }
 

@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.FileHints;
+import io.landfall.contract.event.EventData;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -80,7 +81,9 @@ class EditedContractsTest {
                 .contains("3 decimal places", "1 would no longer be rejected", "b.csv, not stored so far: 1 of 1");
         assertThat(inForce("fruit").sha256()).isEqualTo(narrow.contractSha256());
         assertThat(ask("edit", "fruit", Map.of("changes", changes))).contains("saved");
-        ask("reprocess", "fruit", Map.of("olderContracts", "true", "withFailed", "true"));
+        Map<String, String> older = Map.of("dataset", "fruit", "olderContracts", "true", "withFailed", "true");
+        ask("reprocess", "fruit", older);
+        assertThat(job.ask("repeated", "reprocess", older).outcome()).isEqualTo(EventData.Outcome.DONE);
         assertThat(values("kilos", job.closed("fruit", "a.csv", 2))).containsExactly("2.000", "2.500");
         assertThat(values("kilos", job.closed("fruit", "b.csv", 2))).containsExactly("7.000");
 

@@ -14,7 +14,9 @@ import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attributes;
+import io.landfall.contract.event.EventData;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.store.ContractSet;
@@ -22,6 +24,7 @@ import io.landfall.contract.store.ContractStore;
 import io.landfall.contract.store.ProposedContract;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,7 +119,7 @@ public final class DatasetPages implements WebFeature {
                             "values",
                             new Attributes(proposed.get().document()),
                             "datasets",
-                            datasets.all()));
+                            likeliestFirst(proposed.get().contract())));
             return;
         }
         ContractSet now = store.current().orElseThrow(() -> new NotFoundResponse(dataset));
@@ -141,5 +144,13 @@ public final class DatasetPages implements WebFeature {
                         context.queryParam("saved") != null,
                         "paused",
                         isPaused(dataset)));
+    }
+
+    private List<EventData.Dataset> likeliestFirst(DatasetContract proposed) {
+        return datasets.all().stream()
+                .sorted(Comparator.comparingLong(other -> -datasets.contract(other.dataset())
+                        .map(contract -> Matching.likeness(proposed, contract))
+                        .orElse(0L)))
+                .toList();
     }
 }

@@ -14,6 +14,7 @@ import io.landfall.contract.store.ProposedContract;
 import io.landfall.contract.text.UntrustedText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -38,6 +39,7 @@ public record Matching(
     public static final String LEAVE_OUT = "-";
 
     private static final int EXAMPLES = 3;
+    private static final int MAX_COMPARED = 50;
     private static final int MAX_LENGTH = 40;
 
     /** The dataset's columns that the file has under no known header. */
@@ -48,8 +50,17 @@ public record Matching(
                 .toList();
     }
 
-    /** The likely choice for a column of the file; empty unless there is only one of its type on both sides. */
+    /** The likely choice for a column of the file; by its header, or if it is the only one of its type on both sides; else empty. */
     public String guess(Column column) {
+        List<Column> named =
+                open().stream().filter(other -> hasHeaderOf(column, other)).toList();
+        if (named.size() == 1
+                && found.stream()
+                                .filter(other -> hasHeaderOf(other, named.get(0)))
+                                .count()
+                        == 1) {
+            return named.get(0).name();
+        }
         Predicate<Column> isAlike =
                 other -> other.type().getClass().equals(column.type().getClass());
         List<Column> candidates = open().stream().filter(isAlike).toList();
@@ -58,6 +69,25 @@ public record Matching(
                 .filter(isAlike)
                 .count();
         return candidates.size() == 1 && rivals == 1 ? candidates.get(0).name() : "";
+    }
+
+    /** Whether a header has the words of another one, as a header of several rows does. */
+    private static boolean hasHeaderOf(Column column, Column other) {
+        return words(column).contains(words(other));
+    }
+
+    private static String words(Column column) {
+        return (" " + column.source() + " ").toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]+", " ");
+    }
+
+    /** How many columns of a proposal are like those of a dataset. */
+    static long likeness(DatasetContract proposed, DatasetContract dataset) {
+        List<String> headers = dataset.columns().stream().map(Matching::words).toList();
+        return proposed.columns().stream()
+                .limit(MAX_COMPARED)
+                .map(Matching::words)
+                .filter(header -> headers.stream().anyMatch(header::contains))
+                .count();
     }
 
     /** Some values of a column of the file. */

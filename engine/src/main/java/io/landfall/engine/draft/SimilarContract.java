@@ -53,7 +53,10 @@ public record SimilarContract(String dataset, List<Message> differences) {
     }
 
     private static Set<String> sources(DatasetContract contract) {
-        return contract.columns().stream().map(Column::source).collect(Collectors.toCollection(LinkedHashSet::new));
+        return contract.columns().stream()
+                .filter(column -> column.fromName().isEmpty())
+                .map(Column::source)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     private static List<Message> differences(Set<String> found, Set<String> declared) {

@@ -2,8 +2,10 @@ package io.landfall.job.control.files;
 
 import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.source.TopicSource;
@@ -17,11 +19,13 @@ import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.CommandLog;
+import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.claim.ReprocessFile;
 import io.landfall.job.landing.claim.ReprocessFile.NotPossibleException;
 import io.landfall.job.landing.claim.ReprocessFile.Terms;
 import io.landfall.job.landing.history.FileHistory;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,9 +58,7 @@ public final class ReprocessFiles implements Handler {
         contracts.latest(); // people often give this command right after apply
         ChosenFiles chosen = ChosenFiles.of(order, contracts);
         Optional<Plan> before = commands.read(order.id(), "plan", Plan.class);
-        Plan plan = before.isPresent()
-                ? before.get()
-                : commands.keep(order.id(), "plan", new Plan(chosen.find(generations, contracts)), Plan.class);
+        Plan plan = before.isPresent() ? before.get() : commands.keep(order.id(), "plan", plan(chosen), Plan.class);
         if (plan.files().isEmpty()) {
             Message none = Message.of("reprocess.none")
                     .with("dataset", chosen.dataset())
@@ -72,6 +74,26 @@ public final class ReprocessFiles implements Handler {
                         .with("files", all.claims().size())
                         .with("dataset", chosen.dataset())
                         .with("choice", chosen.inWords()));
+    }
+
+    /** A change of the senders starts files by itself. They are not reported as busy when the page asks for all older files. */
+    private Plan plan(ChosenFiles chosen) throws IOException, RefusedException {
+        List<String> files = new ArrayList<>();
+        for (String file : chosen.find(generations, contracts)) {
+            if (!(chosen.older() && chosen.withFailed() && isUnderway(chosen.dataset(), file))) {
+                files.add(file);
+            }
+        }
+        return new Plan(files);
+    }
+
+    /** Whether a file is being processed under the contract in force. */
+    private boolean isUnderway(String dataset, String file) throws IOException {
+        FileRef newest =
+                new FileRef(dataset, file, generations.of(dataset, file).next() - 1, "");
+        return LostFile.read(hdfs, Layout.claim(UnitRef.of(newest)), Claim.class)
+                .map(Claim::contract)
+                .equals(contracts.of(dataset).map(DatasetContract::sha256));
     }
 
     /** Has the collector ask the schema registry again for messages that it could not decode. */
