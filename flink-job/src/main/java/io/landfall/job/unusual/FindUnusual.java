@@ -119,7 +119,7 @@ public final class FindUnusual {
     private Compared compare(
             Manifest manifest, DatasetContract contract, List<Candidate> files, Collection<Compared> known)
             throws IOException {
-        // Asked two dozen times for each file, always with the profiles' own instances.
+        // Called many times for each file, always with the same instances.
         IdentityHashMap<FileRef, Boolean> counting = new IdentityHashMap<>();
         Baseline baseline = new Baseline(file -> {
             Boolean counts = counting.get(file);
