@@ -9,7 +9,7 @@ public final class Choices {
     private static final int MAX_ARGUMENT_LENGTH = 500;
     private static final int MAX_CHOICES = 4;
     private static final int MAX_NAME_LENGTH = 400;
-    private static final int MAX_ROWS = 18;
+    private static final int MAX_ROWS = 5;
     private static final int MAX_COLUMNS = 20;
     private static final int MAX_CELL_LENGTH = 100;
 
@@ -34,6 +34,10 @@ public final class Choices {
 
     /** The question as it fits into an event. */
     public static Question shortened(Question question) {
+        // A choice that alone has rows may use the room of all.
+        long withRows = question.choices().stream()
+                .filter(choice -> !choice.rows().isEmpty())
+                .count();
         List<Question.Choice> choices = question.choices().stream()
                 .limit(MAX_CHOICES)
                 .map(choice -> new Question.Choice(
@@ -41,7 +45,7 @@ public final class Choices {
                         choice.label().shortened(),
                         cells(choice.columns()),
                         choice.rows().stream()
-                                .limit(MAX_ROWS)
+                                .limit(withRows == 1 ? MAX_ROWS * MAX_CHOICES : MAX_ROWS)
                                 .map(Choices::cells)
                                 .toList()))
                 .toList();

@@ -109,6 +109,7 @@ public sealed interface EventData {
             implements EventData {
 
         public FileValidated {
+            sender = sender.map(UntrustedText::message);
             rejectsByRule = EventLimits.rules(rejectsByRule);
             firstRejects = EventLimits.first(firstRejects);
             codedNotes = EventLimits.codedNotes(codedNotes, notes);
@@ -184,6 +185,7 @@ public sealed interface EventData {
             implements EventData {
 
         public FileFailed {
+            sender = sender.map(UntrustedText::message);
             message = UntrustedText.message(message);
             coded = coded.beside(message);
             question = question.map(Choices::shortened);
