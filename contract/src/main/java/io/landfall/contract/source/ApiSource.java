@@ -1,8 +1,5 @@
 package io.landfall.contract.source;
 
-import io.landfall.contract.layout.FileRef;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -10,13 +7,10 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * An HTTP API that answers with rows of a dataset.
@@ -130,63 +124,12 @@ public record ApiSource(
 
     /** The requests about a piece, one for each combination of values. */
     public List<ApiRequest> requests(Piece piece) {
-        List<ApiRequest> requests = new ArrayList<>();
-        combine(piece, 0, new HashMap<>(), new ArrayList<>(), requests);
-        return requests;
-    }
-
-    private void combine(
-            Piece piece, int place, Map<String, String> values, List<String> names, List<ApiRequest> requests) {
-        if (place == variables.size()) {
-            requests.add(request(piece, values, names));
-            return;
-        }
-        Variable variable = variables.get(place);
-        for (Value value : variable.values()) {
-            values.put(variable.name(), value.name());
-            value.fields().forEach((field, text) -> values.put(variable.name() + "." + field, text));
-            names.add(value.name());
-            combine(piece, place + 1, values, names, requests);
-            names.remove(names.size() - 1);
-        }
-    }
-
-    private ApiRequest request(Piece piece, Map<String, String> values, List<String> names) {
-        UnaryOperator<String> valueOf = variable -> variable.startsWith(SECRET)
-                ? "{" + variable + "}"
-                : isDay(variable)
-                        ? day(variable, piece)
-                        : Objects.requireNonNull(values.get(variable), () -> "no value of " + variable);
-        Map<String, String> filled = new HashMap<>();
-        headers.forEach((name, template) -> filled.put(name, template.fill(valueOf)));
-        List<String> path = new ArrayList<>(names);
-        path.add(piece.name());
-        return new ApiRequest(
-                FileRef.API + String.join("/", path),
-                piece.from(),
-                piece.complete(),
-                address.fill(variable ->
-                        variable.startsWith(SECRET) ? valueOf.apply(variable) : encode(valueOf.apply(variable))),
-                filled);
-    }
-
-    private static String encode(String value) {
-        return URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
+        return new ApiPages(address, headers, variables).of(piece);
     }
 
     /** Whether a variable stands for a day, such as {@code from} or {@code from:yyyyMMdd}. */
     public static boolean isDay(String variable) {
         return DAYS.contains(variable.replaceFirst("(?s):.*", ""));
-    }
-
-    private static String day(String variable, Piece piece) {
-        int colon = variable.indexOf(':');
-        LocalDate day = switch (colon < 0 ? variable : variable.substring(0, colon)) {
-            case "from" -> piece.from();
-            case "to" -> piece.to();
-            default -> piece.to().plusDays(1);
-        };
-        return colon < 0 ? day.toString() : formatted(day, variable.substring(colon + 1));
     }
 
     /**

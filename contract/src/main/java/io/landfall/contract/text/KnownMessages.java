@@ -110,7 +110,7 @@ public final class KnownMessages {
 
     private static ResourceBundle bundle(Locale locale) {
         return ResourceBundle.getBundle(
-                "io.landfall.contract.text.messages",
+                "io.landfall.contract.text.legacy-uncoded",
                 locale,
                 ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
     }

@@ -81,7 +81,7 @@ class MessageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"row.of-a-later-release", "later.area", "../text/messages_en.x", "row.integer"})
+    @ValueSource(strings = {"row.of-a-later-release", "later.area", "../text/legacy-uncoded_en.x", "row.integer"})
     void showsTheEnglishTextIfACodeIsUnknownOrLacksValues(String code) {
         Message coded = Message.all(List.of(notInteger("a", "x"), Message.of(code)));
 

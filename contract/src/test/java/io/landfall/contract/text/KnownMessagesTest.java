@@ -16,7 +16,7 @@ class KnownMessagesTest {
     private static final KnownMessages RUSSIAN = KnownMessages.in("ru");
 
     private static ResourceBundle bundle(String language) {
-        return ResourceBundle.getBundle("io.landfall.contract.text.messages", Locale.forLanguageTag(language));
+        return ResourceBundle.getBundle("io.landfall.contract.text.legacy-uncoded", Locale.forLanguageTag(language));
     }
 
     private static Set<String> places(String text) {
