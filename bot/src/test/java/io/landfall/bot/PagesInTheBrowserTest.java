@@ -144,6 +144,10 @@ final class PagesInTheBrowserTest {
                         Map.of("rivers", sha256),
                         Optional.empty()));
         hdfs.write(Layout.contract("rivers", sha256), CONTRACT);
+        listsThePages(weather, refused, sample);
+    }
+
+    private static void listsThePages(FileRef weather, FileRef refused, TableSample sample) throws Exception {
         pages = new TreeMap<>(Map.of(
                 "files", "/",
                 "file", "/files/" + weather.key(),

@@ -170,7 +170,9 @@ class IngestionTest {
                     .as(charset)
                     .containsExactly("левый; передний|1234.5|1", "правый \"задний\"|-7.0|2");
             assertThat(bad(entry, "line, \"column\", rule, value")).as(charset).containsExactly("9|value|type|1 23");
-            assertThat(entry.notes())
+            int repeats =
+                    charset.equals("UTF-8") ? 0 : 2; // the warning that it repeats an earlier one, and the difference
+            assertThat(entry.notes().stream().skip(repeats))
                     .as(charset)
                     .containsExactly(
                             "The column 'Примечание' is missing, and the file has 'Оператор [имя]'. Is that its new name?"

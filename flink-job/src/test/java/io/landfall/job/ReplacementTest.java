@@ -8,6 +8,7 @@ import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.hdfs.Hdfs;
@@ -52,29 +53,14 @@ class ReplacementTest {
     @BeforeAll
     static void startsTheJob() throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
-        for (Map.Entry<String, String> dataset : Map.of(
-                        "asked",
-                        ASK,
-                        "added",
-                        ASK,
-                        "keyed",
-                        ASK,
-                        "overwritten",
-                        ASK,
-                        "released",
-                        "",
-                        "confirmed",
-                        "",
-                        "named",
-                        ASK + ", {property: landfall.delivery, value: [day]}, {property: landfall.senders,"
-                                + " value: [{name: North, files: 'north*'}, {name: South, files: 'south*'}]}",
-                        "delivered",
-                        DELIVERY,
-                        "together",
-                        DELIVERY,
-                        "racing",
-                        DELIVERY)
-                .entrySet()) {
+        Map<String, String> properties = new TreeMap<>(Map.of("released", "", "confirmed", ""));
+        List.of("asked", "added", "keyed", "overwritten", "damaged").forEach(name -> properties.put(name, ASK));
+        List.of("delivered", "together", "racing").forEach(name -> properties.put(name, DELIVERY));
+        properties.put(
+                "named",
+                ASK + ", {property: landfall.delivery, value: [day]}, {property: landfall.senders,"
+                        + " value: [{name: North, files: 'north*'}, {name: South, files: 'south*'}]}");
+        for (Map.Entry<String, String> dataset : properties.entrySet()) {
             Files.writeString(datasets.resolve(dataset.getKey() + ".odcs.yaml"), """
                     apiVersion: v3.1.0
                     kind: DataContract
@@ -238,6 +224,25 @@ class ReplacementTest {
         assertThat(send("named", "unknown.csv", sales("west", 3, 10)).question())
                 .isPresent();
         assertThat(counting("named")).containsExactly("north-2.csv", "south.csv");
+    }
+
+    @Test
+    void aDamagedFileCanBeReplacedToo() throws Exception {
+        hdfs.write(
+                send("damaged", "march.csv", sales("north", 3, 10))
+                        .parts(Part.Kind.CURATED)
+                        .get(0)
+                        .path(),
+                new byte[20]);
+        assertThat(send("damaged", "fixed.csv", corrected())
+                        .question()
+                        .orElseThrow()
+                        .text()
+                        .english())
+                .contains("can't be read");
+        answer("damaged", "fixed.csv", "replace");
+
+        assertThat(counting("damaged")).containsExactly("fixed.csv");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.correction.ExportRejects;
@@ -91,7 +92,8 @@ class WorkbooksTest {
         assertRepeats(copy, "a.csv (CSV)");
         assertRepeats(split, "a.csv (CSV)");
         assertThat(rows(drop("twice", "c.xlsx", book(HEADER + "A,1.5\nB,0.4")))).hasSize(2);
-        assertThat(rows(drop("twice", "b.csv", csv("A,1.5\nB,0.3")))).hasSize(2);
+        assertThat(drop("twice", "b.csv", csv("A,1.5\nB,0.3")).question().map(Question::kind))
+                .contains(Question.Kind.REPLACES);
 
         assertThat(answer(copy, "refuse").failure().orElseThrow().reason()).isEqualTo("refused");
         assertThat(rows(answer(split, "store"))).containsExactly("A|1.5|M1", "B|0.3|M2");
@@ -106,7 +108,12 @@ class WorkbooksTest {
                 .collect(Collectors.joining());
         drop("twice", "long.xlsx", book(HEADER + lines));
         assertRepeats(drop("twice", "long.csv", csv(lines)), "long.xlsx");
-        assertThat(rows(drop("twice", "longer.csv", csv(lines + "Z,1")))).hasSize(3_001);
+        assertThat(drop("twice", "longer.csv", csv(lines + "Z,1"))
+                        .question()
+                        .orElseThrow()
+                        .text()
+                        .english())
+                .contains("replace «long.xlsx»", "1 added");
     }
 
     @Test

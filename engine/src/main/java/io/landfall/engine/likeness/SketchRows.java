@@ -28,6 +28,7 @@ public final class SketchRows {
 
     private final List<Column> columns;
     private final List<String> key;
+    private final Predicate<Column> compared;
     private final List<String> identifying;
     private final Optional<Column> time;
     private final Smallest rows = new Smallest();
@@ -39,6 +40,7 @@ public final class SketchRows {
     public SketchRows(DatasetContract contract) {
         columns = contract.columns();
         key = keyOf(contract);
+        compared = column -> isCompared(column, contract);
         identifying = contract.fileRules().delivery();
         time = columns.stream()
                 .filter(column -> identifying.contains(column.name())
@@ -52,6 +54,12 @@ public final class SketchRows {
         return all.isEmpty() ? List.of() : all.get(all.size() - 1);
     }
 
+    /** A copy may have other sheets, or none, so their names count only as a part of the key. */
+    public static boolean isCompared(Column column, DatasetContract contract) {
+        return !contract.reading().fromSheet().contains(column.name())
+                || keyOf(contract).contains(column.name());
+    }
+
     /** Adds the selected rows of a batch. */
     public void add(TypedBatch batch) {
         int sampled = 0;
@@ -60,7 +68,7 @@ public final class SketchRows {
             sampled++;
         }
         if (sampled > 0) {
-            rows.add(hashes(batch, sampled, column -> true));
+            rows.add(hashes(batch, sampled, compared));
         }
         if (sampled > 0 && !key.isEmpty()) {
             keys.add(hashes(batch, sampled, column -> key.contains(column.name())));

@@ -283,7 +283,7 @@ class PublishLedgerTest extends PublishedRowsFixture {
         try (Stream<Path> all = Files.walk(folder)) {
             assertThat(all.filter(Files::isRegularFile)
                             .map(file -> file.getFileName().toString()))
-                    .containsExactlyInAnyOrder(".published.json", "may.parquet");
+                    .containsExactlyInAnyOrder(".published.json", "may.txt.parquet");
         }
     }
 

@@ -44,11 +44,22 @@ final class CompareFiles {
         }
         values += needed;
         comparisons++;
-        SampleRows before =
-                new ReadSample(hdfs).read(earlier.parts(Part.Kind.CURATED), earlier.file(), contract, Long.MAX_VALUE);
-        SampleRows after =
-                new ReadSample(hdfs).read(file.parts(Part.Kind.CURATED), file.file(), contract, Long.MAX_VALUE);
+        SampleRows before;
+        try {
+            before = read(earlier);
+        } catch (IOException | RuntimeException e) {
+            // Damage to the earlier file must not fail this one. If HDFS is down, the next step fails.
+            return new Comparison(
+                    earlier,
+                    file,
+                    List.of(),
+                    Optional.empty(),
+                    List.of(Message.of("replace.unreadable")
+                            .with("reason", e.toString().lines().findFirst().orElse(""))));
+        }
+        SampleRows after = read(file);
         List<Column> columns = contract.columns().stream()
+                .filter(column -> SketchRows.isCompared(column, contract))
                 .filter(column ->
                         before.names().contains(column.name()) && after.names().contains(column.name()))
                 .toList();
@@ -72,6 +83,10 @@ final class CompareFiles {
                 columns,
                 Optional.of(RowDifference.of(old, now, key.contains(-1) ? List.of() : key)),
                 sums);
+    }
+
+    private SampleRows read(LedgerEntry entry) throws IOException {
+        return new ReadSample(hdfs).read(entry.parts(Part.Kind.CURATED), entry.file(), contract, Long.MAX_VALUE);
     }
 
     private static List<List<String>> rows(SampleRows stored, List<Column> columns) {

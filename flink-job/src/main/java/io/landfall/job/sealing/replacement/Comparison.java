@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * The difference between a file and an earlier one, for people.
  *
  * @param rows empty if the files were too large to compare
- * @param sums a sentence for each sum that differs
+ * @param sums a sentence for each sum that differs, or for why there are none
  */
 record Comparison(
         LedgerEntry earlier, LedgerEntry file, List<Column> columns, Optional<RowDifference> rows, List<Message> sums) {
