@@ -144,10 +144,7 @@ final class PagesInTheBrowserTest {
                         Map.of("rivers", sha256),
                         Optional.empty()));
         hdfs.write(Layout.contract("rivers", sha256), CONTRACT);
-        listsThePages(weather, refused, sample);
-    }
 
-    private static void listsThePages(FileRef weather, FileRef refused, TableSample sample) throws Exception {
         pages = new TreeMap<>(Map.of(
                 "files", "/",
                 "file", "/files/" + weather.key(),
@@ -159,6 +156,10 @@ final class PagesInTheBrowserTest {
                 "reports", "/reports",
                 "system", "/system",
                 "missing", "/nothing"));
+        showsFurtherPages(weather, sample);
+    }
+
+    private static void showsFurtherPages(FileRef weather, TableSample sample) throws Exception {
         pages.put("login", "/login/code");
         pages.put("editor", "/datasets/rivers/edit");
         pages.put("attention", "/?show=attention");
