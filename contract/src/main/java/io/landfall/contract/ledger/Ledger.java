@@ -138,6 +138,8 @@ public final class Ledger {
                 newest.put(entry.file().fileId(), entry);
             }
         }
+        // Before newer generations hide these entries, and with them what they replace.
+        followReplacements(newest);
         for (Map.Entry<String, NavigableSet<Integer>> file :
                 generations(dataset, fileId).entrySet()) {
             for (int generation : file.getValue().descendingSet()) {
@@ -145,7 +147,9 @@ public final class Ledger {
                 Optional<LedgerEntry> entry =
                         entries(path, "").stream().filter(wanted).findFirst();
                 if (entry.isPresent()) {
-                    newest.put(file.getKey(), entry.get());
+                    if (isNewer(entry.get().file(), newest)) {
+                        newest.put(file.getKey(), entry.get());
+                    }
                     break;
                 }
             }
@@ -164,10 +168,16 @@ public final class Ledger {
         while (!open.isEmpty()) {
             LedgerEntry entry = open.remove();
             Optional<Successor> unseen = entry.replacedBy().filter(other -> isNewer(other.file(), newest));
-            for (LedgerEntry other : unseen.isPresent()
-                    ? entries(new UnitRef(entry.file().dataset(), unseen.get().unit()))
-                            .orElse(List.of())
-                    : entry.replaces()) {
+            List<LedgerEntry> others = new ArrayList<>(entry.replaces());
+            if (unseen.isPresent()) {
+                for (LedgerEntry sealed : entries(
+                                new UnitRef(entry.file().dataset(), unseen.get().unit()))
+                        .orElse(List.of())) {
+                    others.add(sealed);
+                    others.addAll(sealed.replaces());
+                }
+            }
+            for (LedgerEntry other : others) {
                 if (other.status().decides() && isNewer(other.file(), newest)) {
                     newest.put(other.file().fileId(), other);
                     open.add(other);
