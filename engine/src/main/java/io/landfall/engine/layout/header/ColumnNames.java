@@ -133,7 +133,7 @@ public final class ColumnNames {
                 || contract.reading().aliasesOf(column).contains(name);
     }
 
-    /** A field below the name of a group goes by its own cell, if only that is a column's name and no other field has it. */
+    /** Removes the group's name from a stacked header, if the rest is unique and only the rest matches a column. */
     private Frame withoutGroups(Frame frame) {
         if (frame.header().size() < 2) {
             return frame;
