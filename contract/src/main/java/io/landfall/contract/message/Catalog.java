@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The sentences of all codes. The resource {@code <area>.properties} has the keys {@code <area>.<name>.<language>}. */
+/** The sentences of all codes. The resource {@code en-ru/<area>.properties} has the keys {@code <area>.<name>.<language>}. */
 final class Catalog {
     /** Codes are also read from events, so a code is checked before it names a resource. */
     private static final Pattern CODE = Pattern.compile("([a-z][a-z0-9-]*)\\.[a-z0-9.-]+");
@@ -47,7 +47,7 @@ final class Catalog {
     }
 
     private static @Nullable Properties area(String name) {
-        try (InputStream in = Catalog.class.getResourceAsStream(name + ".properties")) {
+        try (InputStream in = Catalog.class.getResourceAsStream("en-ru/" + name + ".properties")) {
             if (in == null) {
                 return null;
             }

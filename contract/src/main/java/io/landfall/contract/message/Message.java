@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code Message.of("row.integer").with("column", name).with("value", text).in("ru")}</pre>
  *
- * <p>The sentences of the code {@code <area>.<name>} are in the resource {@code <area>.properties} of this package. Only
+ * <p>The sentences of the code {@code <area>.<name>} are in the resource {@code en-ru/<area>.properties} of this package. Only
  * values that are messages themselves are translated.
  */
 @JsonSerialize(using = MessageJson.Writer.class)

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 class CatalogTest {
-    private static final Path FOLDER = Path.of("src/main/resources/io/landfall/contract/message");
+    private static final Path FOLDER = Path.of("src/main/resources/io/landfall/contract/message/en-ru");
     private static final List<String> KEYS = new ArrayList<>();
     private static final Set<String> CODES = new TreeSet<>();
 
