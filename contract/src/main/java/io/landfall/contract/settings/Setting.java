@@ -79,6 +79,25 @@ public enum Setting {
             Kind.SECRET,
             "",
             "Secrets that contracts may name, <name>@<host>=<secret>, one a line. Each is only sent to its host."),
+    /** Logins at brokers and registries. */
+    TOPIC_LOGINS(
+            Kind.SECRET,
+            "",
+            "Logins and certificates for other people's Kafka brokers and schema registries, in YAML;"
+                    + " docs/rows-from-topics.md."),
+    /** Proxy. */
+    PROXY(
+            Kind.TEXT,
+            "",
+            "Proxy for Telegram, APIs and schema registries: http://host:port or socks5://host:port, with user@ before the"
+                    + " host for a login."),
+    /** Proxy's password. */
+    PROXY_PASSWORD(Kind.SECRET, "", "Password of that user."),
+    /** Exceptions from the proxy. */
+    NO_PROXY(
+            Kind.TEXT,
+            "",
+            "Hosts and domains that are reached without the proxy, separated by commas. localhost and 127.0.0.1 always are."),
 
     /** Spark master. */
     SPARK_MASTER(Kind.TEXT, "local[2]", "Spark master for reports: local[n] or spark://host:port."),

@@ -1,6 +1,7 @@
 package io.landfall.local.system;
 
 import io.landfall.contract.settings.InvalidSettingsException;
+import io.landfall.contract.settings.OutboundProxy;
 import io.landfall.contract.settings.RetiredSettings;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
@@ -70,6 +71,7 @@ public final class LocalSettings {
         try {
             LocalSettings settings = new LocalSettings(home, environment, Settings.of(environment));
             settings.checkLoopback();
+            OutboundProxy.of(settings.settings);
             return settings;
         } catch (InvalidSettingsException e) {
             throw Refusal.wrongInput(String.valueOf(e.getMessage()));
@@ -190,7 +192,8 @@ public final class LocalSettings {
     public Map<String, String> forBot() {
         Map<String, String> variables = new TreeMap<>(forParts());
         variables.putAll(secretFiles());
-        for (Setting others : List.of(Setting.POSTGRES_PASSWORD, Setting.CASSANDRA_PASSWORD, Setting.API_SECRETS)) {
+        for (Setting others : List.of(
+                Setting.POSTGRES_PASSWORD, Setting.CASSANDRA_PASSWORD, Setting.API_SECRETS, Setting.TOPIC_LOGINS)) {
             variables.remove(others.variable() + FILE);
         }
         if (hasOwnRows()) {
@@ -261,7 +264,10 @@ public final class LocalSettings {
     /** What the collector may know: where its answers go, and which APIs it may ask. */
     Map<String, String> forCollector() {
         Map<String, String> variables = new TreeMap<>(secretFiles(Setting.API_SECRETS));
-        for (Setting setting : List.of(Setting.HDFS, Setting.KAFKA, Setting.API_HOSTS)) {
+        variables.putAll(secretFiles(Setting.TOPIC_LOGINS));
+        variables.putAll(secretFiles(Setting.PROXY_PASSWORD));
+        for (Setting setting :
+                List.of(Setting.HDFS, Setting.KAFKA, Setting.API_HOSTS, Setting.PROXY, Setting.NO_PROXY)) {
             variables.put(setting.variable(), value(setting));
         }
         for (Setting port : List.of(Setting.PORT_SAMPLE_APIS, Setting.PORT_REGISTRY)) {
