@@ -1,8 +1,13 @@
 package io.landfall.local.system;
 
+import io.landfall.contract.settings.Setting;
+import io.landfall.local.hdfs.HdfsStorage;
 import io.landfall.local.process.ProcessSpec;
+import io.landfall.local.process.RunningProcess;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,6 +30,10 @@ final class ProcessDefaults {
             .filter(option -> !option.isEmpty())
             .toList();
 
+    /** Enough on a busy machine; a process that ends meanwhile is noticed at once. */
+    static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+
+    private static final Pattern READY = Pattern.compile(" - (\\w+: )?ready\\b");
     private static final List<String> INHERITED = List.of("PATH", "HOME", "USER", "TZ", "TMPDIR");
 
     private final LocalSettings settings;
@@ -85,5 +94,23 @@ final class ProcessDefaults {
             variables.put("LC_ALL", "C.UTF-8");
         }
         return variables;
+    }
+
+    HdfsStorage hdfsStorage() {
+        return new HdfsStorage(
+                settings.var("hdfs"),
+                new HdfsStorage.Ports(
+                        settings.nameNodePort().port(),
+                        settings.port(Setting.PORT_WEBHDFS).port(),
+                        settings.port(Setting.PORT_DATANODE).port(),
+                        settings.port(Setting.PORT_DATANODE_HTTP).port(),
+                        settings.port(Setting.PORT_DATANODE_RPC).port()));
+    }
+
+    /** A process without a port says in its log that it is ready. */
+    static void checkSaidReady(RunningProcess process) throws IOException {
+        if (process.output().stream().noneMatch(line -> READY.matcher(line).find())) {
+            throw new IOException("it has not said that it is ready");
+        }
     }
 }

@@ -1,0 +1,135 @@
+package io.landfall.local.system;
+
+import io.landfall.contract.settings.Setting;
+import io.landfall.deployer.Connections;
+import io.landfall.deployer.flink.JobControl;
+import io.landfall.local.flink.FlinkCluster;
+import io.landfall.local.process.FreePorts;
+import io.landfall.local.process.ProcessSpec;
+import io.landfall.local.process.ProcessTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.UUID;
+
+/** Declares the processes that run the streaming job. */
+final class JobProcesses {
+    private final LocalSettings settings;
+    private final ProcessTable table;
+    private final Connections connections;
+    private final ProcessDefaults defaults;
+    private final Metrics metrics;
+
+    JobProcesses(LocalSettings settings, ProcessTable table, Connections connections) {
+        this.settings = settings;
+        this.table = table;
+        this.connections = connections;
+        this.defaults = new ProcessDefaults(settings);
+        this.metrics = new Metrics(settings);
+    }
+
+    /** Plans and watches the streaming job; web UI and REST. */
+    ProcessSpec.Declaration jobManager() {
+        FlinkCluster cluster = flinkCluster();
+        return metrics.flink(defaults.process("jobmanager", "Flink JobManager"), Setting.PORT_JOBMANAGER_METRICS)
+                .jars(settings.home().lib("flink"))
+                .main(FlinkCluster.JOB_MANAGER, "--configDir", ".")
+                .jvm(ProcessDefaults.SMALL)
+                .jvm("@" + settings.home().jdkOpenings("flink"))
+                .jvm(cluster.jobManagerJvm())
+                .jvm("-Dlog.file=" + table.log("jobmanager"))
+                .environment(settings.forParts())
+                .listens(
+                        settings.port(Setting.PORT_FLINK),
+                        settings.port(Setting.PORT_JOBMANAGER_RPC),
+                        settings.port(Setting.PORT_JOBMANAGER_BLOB))
+                .prepare(() -> {
+                    cluster.writeConfiguration(defaults.folder("jobmanager"));
+                    defaults.hdfsStorage().writeClientConfiguration(defaults.folder("jobmanager"));
+                })
+                .readyWhen(process -> connections.flink().jobs(), ProcessDefaults.START_TIMEOUT);
+    }
+
+    /** Does the streaming job's work. */
+    ProcessSpec.Declaration taskManager() {
+        FlinkCluster cluster = flinkCluster();
+        String resourceId = "taskmanager-" + UUID.randomUUID();
+        return metrics.flink(defaults.process("taskmanager", "Flink TaskManager"), Setting.PORT_TASKMANAGER_METRICS)
+                .jars(settings.home().lib("flink"))
+                .main(FlinkCluster.TASK_MANAGER, "--configDir", ".")
+                .arguments(cluster.taskManagerArguments(resourceId))
+                .jvm(ProcessDefaults.WORKER)
+                .jvm("@" + settings.home().jdkOpenings("flink"))
+                .jvm(cluster.taskManagerJvm())
+                .jvm("-Dlog.file=" + table.log("taskmanager"))
+                .environment(settings.forParts())
+                .listens(settings.port(Setting.PORT_TASKMANAGER_RPC), settings.port(Setting.PORT_TASKMANAGER_DATA))
+                .prepare(() -> {
+                    afterAnAccident(cluster).writeConfiguration(defaults.folder("taskmanager"));
+                    defaults.hdfsStorage().writeClientConfiguration(defaults.folder("taskmanager"));
+                })
+                .readyWhen(process -> connections.flink().checkTaskManager(resourceId), ProcessDefaults.START_TIMEOUT);
+    }
+
+    /**
+     * A TaskManager that was killed is followed by one at another port: the JobManager still tries the old one, and two
+     * that connect to each other at the same time can end up each reading from the connection that the other closed, until the TaskManager ends itself after five minutes.
+     */
+    private FlinkCluster afterAnAccident(FlinkCluster cluster) throws IOException {
+        if (!table.died("taskmanager")) {
+            return cluster;
+        }
+        try (FreePorts ports = new FreePorts()) {
+            return cluster.withTaskManagerAt(ports.next());
+        }
+    }
+
+    /** Starts the job whenever there is none, and other releases of it on command. */
+    ProcessSpec.Declaration deployer() {
+        return metrics.agent(defaults.process("deployer", "Deployer"), "deployer", Setting.PORT_DEPLOYER_METRICS)
+                .jars(settings.home().root().resolve("cli/target"))
+                .jars(settings.home().launcher())
+                .jars(settings.home().launcher().resolve("lib"))
+                .environment(settings.forCommands())
+                .main(
+                        "io.landfall.local.command.CommandServer",
+                        "--jar=" + settings.home().jobTarget(),
+                        "--flink=" + settings.port(Setting.PORT_FLINK).http(),
+                        "--webhdfs=" + settings.port(Setting.PORT_WEBHDFS).http(),
+                        "--hdfs=" + settings.hdfs(),
+                        "--kafka=" + settings.bootstrapServers(),
+                        "--parallelism=" + settings.parallelism(),
+                        "--copies=" + settings.var("releases"))
+                .jvm(ProcessDefaults.SMALL)
+                .jvm("-Xms32m", "-Xmx256m", "-Dlandfall.home=" + settings.home().root())
+                .listens(settings.commandPort())
+                .prepare(() -> {
+                    Files.createDirectories(settings.var("releases"));
+                    settings.writeSecrets();
+                })
+                .readyWhen(process -> checkJob(), ProcessDefaults.START_TIMEOUT);
+    }
+
+    private void checkJob() throws IOException, InterruptedException {
+        JobControl control = connections.job(line -> {});
+        if (!control.runs() && control.migration().isEmpty()) {
+            throw new IOException("the job does not run"
+                    + connections.flink().jobs().stream()
+                            .filter(job -> !job.hasEnded())
+                            .findFirst()
+                            .map(job -> ", it is " + job.state())
+                            .orElse(""));
+        }
+    }
+
+    private FlinkCluster flinkCluster() {
+        return new FlinkCluster(
+                settings.hdfs(),
+                settings.parallelism(),
+                new FlinkCluster.Ports(
+                        settings.port(Setting.PORT_FLINK).port(),
+                        settings.port(Setting.PORT_JOBMANAGER_RPC).port(),
+                        settings.port(Setting.PORT_JOBMANAGER_BLOB).port(),
+                        settings.port(Setting.PORT_TASKMANAGER_RPC).port(),
+                        settings.port(Setting.PORT_TASKMANAGER_DATA).port()));
+    }
+}
