@@ -73,7 +73,7 @@ show_progress() {
 build() {
   check_maven
   mkdir -p "$root/target"
-  local first="" maven
+  local first="" maven verb
   [ -d "${HOME:-/nonexistent}/.m2/repository/org/apache/flink" ] || first=" The first build downloads about 800 MB."
   echo "Building Landfall.$first"
   : >"$build_log"
@@ -88,6 +88,9 @@ build() {
   fi
   trap - INT TERM
   mv "$built.next" "$built"
+  # One verb of each class path writes its class data archive now, so that no later command shares the cores with that.
+  for verb in draft sql logs; do await_archive=true "$root/landfall" "$verb" --help >>"$build_log" 2>&1 & done
+  wait
 }
 
 # The streaming job alone: nothing runs from its jar in the tree, so that it can be built while all runs.

@@ -17,5 +17,6 @@ use_archive() {
       nice "$java" "-XX:ArchiveClassesAtExit=$archive.$$" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "-Xmx$heap" "${options[@]}" \
         -cp "$jars" io.landfall.local.LandfallMain "$@" || [ $? -le 2 ] && mv -f "$archive.$$" "$archive"
     } </dev/null &>/dev/null &
+    if [ -n "${await_archive:-}" ]; then wait; fi
   fi
 }

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A client of the HTTP interfaces of Landfall's services: JSON in and out. */
 public final class JsonHttpClient {
@@ -23,8 +24,9 @@ public final class JsonHttpClient {
 
     private static final int NOT_FOUND = 404;
 
-    private final HttpClient client;
+    private final Duration connectTimeout;
     private final Duration timeout;
+    private @Nullable HttpClient client;
 
     /** A client with short timeouts, for a service that tries again by itself. */
     public JsonHttpClient() {
@@ -32,12 +34,20 @@ public final class JsonHttpClient {
     }
 
     private JsonHttpClient(Duration connectTimeout, Duration timeout) {
-        this.client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(connectTimeout)
-                .followRedirects(HttpClient.Redirect.NORMAL)
-                .build();
+        this.connectTimeout = connectTimeout;
         this.timeout = timeout;
+    }
+
+    /** Built at the first request: its TLS set-up and its thread delay the start and the end of a short command. */
+    private synchronized HttpClient client() {
+        if (client == null) {
+            client = HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .connectTimeout(connectTimeout)
+                    .followRedirects(HttpClient.Redirect.NORMAL)
+                    .build();
+        }
+        return client;
     }
 
     /** A client that waits for a busy server, for a command that has one attempt. An ended server fails at once. */
@@ -75,7 +85,7 @@ public final class JsonHttpClient {
     /** The bytes of a resource; empty if there is none. */
     Optional<byte[]> bytes(URI uri) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(uri).timeout(timeout).GET().build();
-        HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+        HttpResponse<byte[]> response = client().send(request, HttpResponse.BodyHandlers.ofByteArray());
         if (response.statusCode() == NOT_FOUND) {
             return Optional.empty();
         }
@@ -99,7 +109,7 @@ public final class JsonHttpClient {
         HttpRequest request =
                 HttpRequest.newBuilder(uri).timeout(DOWNLOAD).GET().build();
         int status =
-                client.send(request, HttpResponse.BodyHandlers.ofFile(file)).statusCode();
+                client().send(request, HttpResponse.BodyHandlers.ofFile(file)).statusCode();
         if (status < 200 || status >= 300) {
             throw new IOException(uri + " answers with status " + status);
         }
@@ -112,8 +122,8 @@ public final class JsonHttpClient {
 
     /** Sends a request with any method, and waits this long for the answer. */
     public Answer send(HttpRequest.Builder request, Duration patience) throws IOException, InterruptedException {
-        HttpResponse<String> response = client.send(
-                request.timeout(patience).build(), HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
+        HttpResponse<String> response = client().send(
+                        request.timeout(patience).build(), HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
         return new Answer(response.statusCode(), response.body());
     }
 }
