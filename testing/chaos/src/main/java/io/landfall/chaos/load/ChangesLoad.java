@@ -4,7 +4,9 @@ import io.landfall.chaos.oracle.ConstantReader;
 import io.landfall.chaos.oracle.PublishedRows;
 import io.landfall.chaos.system.ChaosSystem;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.Ledger;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import java.io.IOException;
@@ -13,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,7 +25,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Files that are corrected, repeated, spoiled, replaced, withdrawn and reprocessed. The table in PostgreSQL is compared with what it must have
@@ -72,13 +72,13 @@ public final class ChangesLoad implements Load {
     private final Map<String, Integer> generations = new TreeMap<>();
 
     /** The delivery of each version: the number of its first one. */
-    private final Map<Integer, Integer> deliveries = new HashMap<>();
+    private final Map<Integer, Integer> deliveries = new ConcurrentHashMap<>();
 
     /** Deliveries that were seen in PostgreSQL and were not withdrawn since. */
     private final Set<String> present = ConcurrentHashMap.newKeySet();
 
     private final Map<Change, Integer> done = new EnumMap<>(Change.class);
-    private @Nullable ConstantReader reader;
+    private final Map<String, ConstantReader> readers = new TreeMap<>();
     private String difference = "";
     private int changed;
     private int versions;
@@ -117,8 +117,9 @@ public final class ChangesLoad implements Load {
     /** Each file changes once at most until the tables are compared. */
     @Override
     public void feed(int part, int parts) throws IOException, InterruptedException, SQLException {
-        if (reader == null) {
-            reader = new ConstantReader(system.system().settings(), this::torn);
+        if (readers.isEmpty()) {
+            readers.put("PostgreSQL", new ConstantReader(system.system().settings(), this::torn));
+            readers.put("the ledger", new ConstantReader(this::tornInLedger));
         }
         int until = (int) ((long) changes * (part + 1) / parts);
         while (changed < until && difference.isEmpty()) {
@@ -189,13 +190,13 @@ public final class ChangesLoad implements Load {
         if (!difference.isEmpty()) {
             wrong.add(difference);
         }
-        if (reader != null) {
-            reader.torn().forEach(seen -> wrong.add("a reader of PostgreSQL saw that " + seen));
-            terminal.say("a reader saw the tables " + reader.looks() + " times meanwhile");
+        readers.forEach((name, reader) -> {
+            reader.torn().forEach(seen -> wrong.add("a reader of " + name + " saw that " + seen));
+            terminal.say("a reader saw " + name + " " + reader.looks() + " times meanwhile");
             if (reader.looks() == 0) {
-                wrong.add("no reader could see the tables");
+                wrong.add("no reader could see " + name);
             }
-        }
+        });
         return wrong;
     }
 
@@ -208,9 +209,7 @@ public final class ChangesLoad implements Load {
 
     @Override
     public void close() {
-        if (reader != null) {
-            reader.close();
-        }
+        readers.values().forEach(ConstantReader::close);
     }
 
     private int generation(String name) throws InterruptedException, SQLException {
@@ -253,15 +252,30 @@ public final class ChangesLoad implements Load {
         List<String> torn = new ArrayList<>(rows.torn(DATASET));
         Set<String> expected = Set.copyOf(present);
         if (!expected.isEmpty()) {
-            List<String> seen = rows.texts("SELECT delivery FROM landfall.changes GROUP BY delivery, _file");
-            for (String delivery : expected) {
-                int files = Collections.frequency(seen, delivery);
-                if (files != 1 && present.contains(delivery)) {
-                    torn.add("delivery " + delivery + " has " + files + " files");
-                }
-            }
+            torn.addAll(
+                    notOnce(expected, rows.texts("SELECT delivery FROM landfall.changes GROUP BY delivery, _file")));
         }
         return torn;
+    }
+
+    /** Reads as reports, notebooks and commands do. A file is named after its first version. */
+    private List<String> tornInLedger() throws IOException {
+        Set<String> expected = Set.copyOf(present);
+        return notOnce(
+                expected,
+                new Ledger(new WebHdfsFiles(system.system().webHdfs()))
+                        .counting(DATASET).stream()
+                                .map(entry ->
+                                        Integer.valueOf(entry.file().name().replaceAll("\\D", "")))
+                                .map(version -> String.valueOf(deliveries.get(version)))
+                                .toList());
+    }
+
+    private List<String> notOnce(Set<String> expected, List<String> seen) {
+        return expected.stream()
+                .filter(delivery -> Collections.frequency(seen, delivery) != 1 && present.contains(delivery))
+                .map(delivery -> "delivery " + delivery + " has " + Collections.frequency(seen, delivery) + " files")
+                .toList();
     }
 
     /** Gives a command until it is done; by its id the job knows one that it has carried out already. */

@@ -7,24 +7,36 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Looks at the tables in PostgreSQL all the while, through every kill, for files that are there half or twice. */
+/** Looks at PostgreSQL or the ledger all the while, through every kill, for files that are there half or twice. */
 public final class ConstantReader implements AutoCloseable {
     private static final long PAUSE_MILLIS = 100;
 
-    private final LocalSettings settings;
-    private final Check check;
+    private final Look look;
     private final Thread thread = new Thread(this::look, "constant reader");
     private final AtomicInteger looks = new AtomicInteger();
     private volatile List<String> torn = List.of();
 
-    public ConstantReader(LocalSettings settings, Check check) {
-        this.check = check;
-        this.settings = settings;
+    public ConstantReader(Look look) {
+        this.look = look;
         thread.setDaemon(true);
         thread.start();
     }
 
+    /** Reads PostgreSQL. */
+    public ConstantReader(LocalSettings settings, Check check) {
+        this(() -> {
+            try (PublishedRows rows = PublishedRows.of(settings)) {
+                return check.torn(rows);
+            }
+        });
+    }
+
     /** Lists what is wrong at one moment. */
+    public interface Look {
+        List<String> torn() throws SQLException, IOException;
+    }
+
+    /** Lists what is wrong in PostgreSQL at one moment. */
     public interface Check {
         List<String> torn(PublishedRows rows) throws SQLException;
     }
@@ -41,15 +53,15 @@ public final class ConstantReader implements AutoCloseable {
 
     private void look() {
         while (!Thread.currentThread().isInterrupted()) {
-            try (PublishedRows rows = PublishedRows.of(settings)) {
+            try {
                 while (torn.isEmpty()) {
-                    torn = check.torn(rows);
+                    torn = look.torn();
                     looks.incrementAndGet();
                     TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
                 }
                 return;
             } catch (SQLException | IOException e) {
-                if (!pause()) { // the database is down, as it must be now and then
+                if (!pause()) { // the server is down, as it must be now and then
                     return;
                 }
             } catch (InterruptedException e) {
