@@ -8,6 +8,7 @@ import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
+import io.landfall.engine.hdfs.RecentLedger;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.inspection.LocalInspection;
 import io.landfall.engine.manifest.LandedFile;
@@ -30,6 +31,7 @@ import java.util.TreeSet;
 public final class ContractEffects {
     private static final int LONGEST_REASON = 200;
     private static final int MOST_RULES = 20;
+    private static final int CANDIDATES = 50;
 
     private final Hdfs hdfs;
     private final PinnedContracts contracts;
@@ -60,8 +62,11 @@ public final class ContractEffects {
      * @param longest length of the longest file that is read
      */
     public Message compare(DatasetContract contract, int most, long longest) throws IOException {
-        List<LedgerEntry> newest = hdfs.ledger().counting(contract.dataset()).stream()
-                .filter(entry -> entry.raw().isPresent() && entry.bytes() <= longest)
+        RecentLedger ledger = new RecentLedger(hdfs, contract.dataset());
+        // More than are compared: a file that was processed again is new in the ledger, but arrived early.
+        List<LedgerEntry> newest = ledger
+                .counting(Math.max(most, CANDIDATES), entry -> entry.raw().isPresent() && entry.bytes() <= longest)
+                .stream()
                 .sorted(Comparator.comparing(ContractEffects::arrivedAt).reversed())
                 .limit(most)
                 .toList();
@@ -76,7 +81,7 @@ public final class ContractEffects {
             }
         }
         lines.addAll(summary());
-        for (LedgerEntry entry : hdfs.ledger().failed(contract.dataset()).stream()
+        for (LedgerEntry entry : ledger.failed().stream()
                 .filter(entry -> entry.raw().isPresent()
                         && entry.bytes() <= longest
                         && !entry.contractSha256().equals(contract.sha256()))

@@ -26,6 +26,7 @@ import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.CommandLog;
+import io.landfall.job.landing.history.FileHistory;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.Collections;
@@ -74,8 +75,9 @@ public final class ExtendContract implements Handler {
 
     private Decided decide(Order order) throws IOException, RefusedException {
         String dataset = order.dataset(contracts);
-        LedgerEntry entry = hdfs.ledger()
-                .newest(dataset, order.required(Argument.FILE_ID))
+        LedgerEntry entry = new FileHistory(hdfs)
+                .of(dataset, order.required(Argument.FILE_ID))
+                .newest()
                 .filter(newest -> !unknown(newest).isEmpty())
                 .orElseThrow(() -> new RefusedException(Message.of("edit.no-new-columns")));
         List<String> headers = unknown(entry);

@@ -10,6 +10,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ColumnMatches;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
+import io.landfall.engine.hdfs.RecentLedger;
 import io.landfall.engine.layout.header.ColumnNames;
 import io.landfall.engine.storage.ReadSample;
 import io.landfall.job.config.JobContracts;
@@ -50,9 +51,9 @@ public final class MatchColumns implements Handler {
                 .collect(Collectors.toMap(
                         field -> proposed.columns().get(field).name(),
                         field -> target.columns().get(columnOfField[field]).name()));
-        Optional<LedgerEntry> newest = hdfs.ledger().counting(target.dataset()).stream()
-                .filter(entry -> entry.rows().stored() > 0)
-                .max(Comparator.comparing(LedgerEntry::sealedAt));
+        Optional<LedgerEntry> newest = new RecentLedger(hdfs, target.dataset())
+                .counting(1, entry -> entry.rows().stored() > 0).stream()
+                        .max(Comparator.comparing(LedgerEntry::sealedAt));
         if (newest.isPresent()) {
             LedgerEntry entry = newest.get();
             hdfs.write(
