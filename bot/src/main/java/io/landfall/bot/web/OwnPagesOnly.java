@@ -33,7 +33,9 @@ final class OwnPagesOnly {
                     + address.map(URI::toString).orElse("http://127.0.0.1:" + context.port() + "/"));
         }
         String scheme = address.map(URI::getScheme).orElse("http");
-        boolean changes = !HARMLESS.contains(context.method());
+        // A sender's page sends no referrer, so its origin may be null. Other pages can't name its address.
+        boolean changes =
+                !HARMLESS.contains(context.method()) && !context.path().startsWith(Pages.OF_SENDERS);
         Optional<String> origin = Optional.ofNullable(context.header("Origin"));
         if (changes
                 && origin.filter(from -> !from.equals(scheme + "://" + host)).isPresent()) {

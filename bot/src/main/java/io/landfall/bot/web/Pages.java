@@ -12,6 +12,9 @@ import java.util.Optional;
 
 /** Renders the templates of {@code src/main/jte}, which escape every value by its place. */
 public final class Pages {
+    /** Begins the addresses that a sender's link opens. They need no login, and must not be logged. */
+    public static final String OF_SENDERS = "/send/";
+
     private static final TemplateEngine ENGINE = TemplateEngine.createPrecompiled(ContentType.Html);
 
     private static final String LANGUAGE = "language";

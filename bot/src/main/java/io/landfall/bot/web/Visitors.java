@@ -126,7 +126,8 @@ public final class Visitors implements WebFeature, BotCommand {
         }
         Optional<Person> person = Optional.ofNullable(context.cookie(COOKIE))
                 .flatMap(code -> database.inTransaction(transaction -> find(transaction, new SecretCode(code), false)));
-        boolean isOpen = context.path().startsWith("/login/") || context.path().startsWith("/assets/");
+        boolean isOpen = context.path().startsWith("/login/") || context.path().startsWith("/assets/")
+                || context.path().startsWith(Pages.OF_SENDERS);
         // The lists show all datasets. Who may see some of them only has the bot.
         context.attribute(PERSON, person.orElse(new Person(0, "", Role.VIEWER, List.of())));
         if (!isOpen && person.filter(Person::seesAll).isEmpty()) {
