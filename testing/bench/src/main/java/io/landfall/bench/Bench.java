@@ -1,6 +1,5 @@
 package io.landfall.bench;
 
-import io.landfall.bench.calamine.Calamine;
 import io.landfall.bench.contestant.ContestantKind;
 import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.bench.contestant.ContestantProcess;
@@ -10,6 +9,7 @@ import io.landfall.bench.data.CaseData;
 import io.landfall.bench.data.Generator;
 import io.landfall.bench.measure.DiskCache;
 import io.landfall.bench.measure.FlameGraph;
+import io.landfall.bench.polars.Polars;
 import io.landfall.bench.result.Agreement;
 import io.landfall.bench.result.BenchmarkTable;
 import io.landfall.bench.result.ContestantSummary;
@@ -82,13 +82,11 @@ public final class Bench implements Closeable {
     }
 
     private List<ContestantKind> installed(List<ContestantKind> contestants) throws InterruptedException {
-        if (!contestants.contains(ContestantKind.CALAMINE) || Calamine.isInstalled()) {
-            return contestants;
+        List<ContestantKind> installed = new ArrayList<>();
+        for (ContestantKind kind : contestants) {
+            Polars.missing(kind).ifPresentOrElse(why -> why.lines().forEach(terminal::say), () -> installed.add(kind));
         }
-        Calamine.NOT_INSTALLED.lines().forEach(terminal::say);
-        return contestants.stream()
-                .filter(kind -> kind != ContestantKind.CALAMINE)
-                .toList();
+        return installed;
     }
 
     private void writeContracts() throws IOException {
@@ -127,8 +125,8 @@ public final class Bench implements Closeable {
     }
 
     private void profile(CaseData data, ContestantKind kind) throws IOException {
-        if (kind == ContestantKind.CALAMINE) {
-            terminal.say("  calamine: no flame graph; the profiler needs a JVM");
+        if (Polars.LIBRARIES.containsKey(kind)) {
+            terminal.say("  " + kind.word() + ": no flame graph; the profiler needs a JVM");
             return;
         }
         ContestantProcess worker = worker(kind);

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "./landfall bench",
         description = {
-            "Compares Landfall with DuckDB, Spark, calamine and plain Java: the same files, the same rules from the same"
+            "Compares Landfall with Polars, DuckDB, Spark, calamine and plain Java: the same files, the same rules from the same"
                     + " contract, the same rows stored, which is checked after every run.",
             "All run warm and in turns; the first run does not count. Landfall runs as a system of its own, with"
                     + " real Kafka and HDFS, and checkpoints every 10 s. Ctrl-C ends all processes.",
@@ -56,9 +56,9 @@ final class BenchCommand implements Callable<Integer> {
             names = "--contestants",
             split = ",",
             paramLabel = "name",
-            defaultValue = "plain,duckdb,spark-stages,spark-streaming,calamine,landfall",
+            defaultValue = "plain,polars,duckdb,spark-stages,spark-streaming,calamine,landfall",
             description = "Programs to compare (default: ${DEFAULT-VALUE}). calamine runs only workbook, and needs"
-                    + " python3 with fastexcel, polars and pyarrow.")
+                    + " python3 with fastexcel, polars and pyarrow; polars needs python3 with polars.")
     private List<String> contestants = List.of();
 
     @Option(

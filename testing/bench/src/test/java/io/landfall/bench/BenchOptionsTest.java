@@ -17,7 +17,7 @@ class BenchOptionsTest {
         assertThat(all.contestantsOf(BenchCase.WORKBOOK))
                 .containsExactly(ContestantKind.CALAMINE, ContestantKind.LANDFALL);
         assertThat(all.contestantsOf(BenchCase.MESSY)).containsExactly(ContestantKind.LANDFALL);
-        assertThat(all.contestantsOf(BenchCase.BIG)).hasSize(5).doesNotContain(ContestantKind.CALAMINE);
+        assertThat(all.contestantsOf(BenchCase.BIG)).hasSize(6).doesNotContain(ContestantKind.CALAMINE);
     }
 
     @Test

@@ -18,8 +18,10 @@ public enum ContestantKind {
     /** Spark Structured Streaming. */
     SPARK_STREAMING(
             "spark-streaming", "Spark Structured Streaming", "io.landfall.bench.spark.SparkStreaming", "3g", true),
+    /** Polars' streaming engine in Python. */
+    POLARS("polars", "Polars, 2 threads", "io.landfall.bench.polars.Polars", "128m", false),
     /** fastexcel and Polars in Python. */
-    CALAMINE("calamine", "calamine with Polars", "io.landfall.bench.calamine.Calamine", "128m", false),
+    CALAMINE("calamine", "calamine with Polars", "io.landfall.bench.polars.Polars", "128m", false),
     /** Landfall. */
     LANDFALL("landfall", "Landfall, landed → sealed", "io.landfall.bench.system.LandfallContestant", "512m", false);
 
@@ -62,7 +64,7 @@ public enum ContestantKind {
         return switch (this) {
             case LANDFALL -> true;
             case CALAMINE -> benchCase == BenchCase.WORKBOOK;
-            case PLAIN, DUCKDB, SPARK_STAGES, SPARK_STREAMING ->
+            case PLAIN, DUCKDB, POLARS, SPARK_STAGES, SPARK_STREAMING ->
                 benchCase != BenchCase.WORKBOOK && benchCase != BenchCase.MESSY;
         };
     }

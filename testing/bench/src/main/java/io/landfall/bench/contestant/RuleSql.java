@@ -67,4 +67,16 @@ public record RuleSql(Function<Column, String> value, BinaryOperator<String> mat
         }
         return type instanceof ColumnType.Date ? "DATE" : "TIMESTAMP";
     }
+
+    /** A contract's format of times in the notation of {@code strptime}, which has no standard code for milliseconds. */
+    public static String strptime(String format, String milliseconds) {
+        return format.replace("'", "")
+                .replace("yyyy", "%Y")
+                .replace("MM", "%m")
+                .replace("dd", "%d")
+                .replace("HH", "%H")
+                .replace("mm", "%M")
+                .replace("SSS", milliseconds)
+                .replace("ss", "%S");
+    }
 }

@@ -75,19 +75,8 @@ final class DuckDbColumns {
         return contract.columns().stream()
                 .map(Column::type)
                 .filter(ColumnType.Timestamp.class::isInstance)
-                .map(type -> duckFormat(((ColumnType.Timestamp) type).format()))
+                .map(type -> RuleSql.strptime(((ColumnType.Timestamp) type).format(), "%g"))
                 .findFirst();
-    }
-
-    private static String duckFormat(String format) {
-        return format.replace("'", "")
-                .replace("yyyy", "%Y")
-                .replace("MM", "%m")
-                .replace("dd", "%d")
-                .replace("HH", "%H")
-                .replace("mm", "%M")
-                .replace("SSS", "%g")
-                .replace("ss", "%S");
     }
 
     /** A text in quotes. */

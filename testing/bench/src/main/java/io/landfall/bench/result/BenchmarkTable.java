@@ -110,19 +110,23 @@ public final class BenchmarkTable {
                 .orElse("");
     }
 
-    /** Compares a time of Landfall with the first contestant that has one of these limits. */
+    /** Compares a time of Landfall with each contestant that has one of these limits. */
     private static Optional<String> verdict(List<RatioLimit> limits, double seconds, List<ContestantSummary> others) {
+        List<String> verdicts = new ArrayList<>();
         for (ContestantSummary other : others) {
             Optional<RatioLimit> limit = RatioLimit.find(limits, other.caseName(), other.contestant());
             if (limit.isPresent()) {
                 double ratio = seconds / other.wall().median();
                 double bar = limit.get().wall();
-                String name = other.contestant().equals(ContestantKind.DUCKDB.word()) ? "DuckDB" : other.contestant();
-                return Optional.of(
+                String name = ContestantKind.named(other.contestant())
+                        .orElseThrow()
+                        .title()
+                        .split("[ ,]", 2)[0];
+                verdicts.add(
                         "%s × %s, ≤ %s %s".formatted(ratio(ratio), name, ratio(bar), ratio <= bar ? "held" : "missed"));
             }
         }
-        return Optional.empty();
+        return verdicts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", verdicts));
     }
 
     private static String target(ContestantSummary summary, double wallRatio, double cpuRatio) {

@@ -14,7 +14,11 @@ import java.util.Optional;
 public record RatioLimit(String caseName, String contestant, double wall, Optional<Double> cpu) {
     /** The limits from the drop to the seal, without the settle time. */
     static final List<RatioLimit> FROM_DROP = List.of(
-            new RatioLimit("big", "duckdb", 0.55, Optional.empty()),
+            new RatioLimit("big", "polars", 1, Optional.empty()),
+            new RatioLimit("big", "duckdb", 0.5, Optional.empty()),
+            new RatioLimit("wide", "polars", 1, Optional.empty()),
+            new RatioLimit("wide", "duckdb", 0.5, Optional.empty()),
+            new RatioLimit("small", "polars", 0.5, Optional.empty()),
             new RatioLimit("workbook", "calamine", 1, Optional.empty()));
 
     /** The limits of {@code ./landfall draft}. */

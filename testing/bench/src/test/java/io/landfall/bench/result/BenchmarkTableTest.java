@@ -55,7 +55,7 @@ class BenchmarkTableTest {
         assertThat(lines).hasSize(5);
         assertThat(lines.get(1)).startsWith("Landfall, landed → sealed").contains("7.00", "6.00–8.00", "10.0", "500");
         assertThat(lines.get(2))
-                .contains("drop → sealed", "2.00 s of it to settle", "11.0", "0.90 × DuckDB, ≤ 0.55 missed");
+                .contains("drop → sealed", "2.00 s of it to settle", "11.0", "0.90 × DuckDB, ≤ 0.50 missed");
         assertThat(lines.get(3)).startsWith("plain").contains("2.00", "1.67", "≤ 1.80 missed");
         assertThat(lines.get(4)).startsWith("DuckDB").contains("0.70", "0.63", "≤ 0.80, CPU ≤ 0.90 held");
     }

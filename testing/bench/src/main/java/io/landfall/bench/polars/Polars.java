@@ -1,13 +1,16 @@
-package io.landfall.bench.calamine;
+package io.landfall.bench.polars;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.bench.contestant.Contestant;
+import io.landfall.bench.contestant.ContestantKind;
 import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.bench.contestant.Outcome;
 import io.landfall.bench.contestant.RuleSql;
 import io.landfall.bench.data.CaseData;
 import io.landfall.bench.measure.ProcessMeter;
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.json.Json;
 import java.io.BufferedReader;
@@ -20,18 +23,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
- * A Python process that keeps running: reads a workbook with fastexcel (calamine), checks the contract's rules with
+ * A Python process that keeps running: reads text, or a workbook with fastexcel (calamine), checks the contract's rules with
  * Polars, and writes good and bad rows as Parquet. CPU time and memory are those of Python alone.
  */
-public final class Calamine implements Contestant {
-    /** The message for a machine without it. */
-    public static final String NOT_INSTALLED = """
-            calamine is left out: it needs python3 on the PATH with fastexcel, polars and pyarrow. To install them:
-              micromamba create -n calamine -c conda-forge python fastexcel polars pyarrow
-              micromamba run -n calamine ./landfall bench --case workbook\
-            """;
+public final class Polars implements Contestant {
+    /** The libraries that its contestants import. */
+    public static final Map<ContestantKind, List<String>> LIBRARIES = Map.of(
+            ContestantKind.POLARS,
+            List.of("polars"),
+            ContestantKind.CALAMINE,
+            List.of("fastexcel", "polars", "pyarrow"));
 
     private static final String PYTHON = "python3";
     private static final String SCRIPT = "contestant.py";
@@ -46,9 +50,9 @@ public final class Calamine implements Contestant {
     private final long pid;
 
     /** Starts Python and waits until it has loaded its libraries. */
-    public Calamine(ContestantOptions options) throws IOException {
+    public Polars(ContestantOptions options) throws IOException {
         Path script = options.folder().resolve(SCRIPT);
-        try (InputStream in = Objects.requireNonNull(Calamine.class.getResourceAsStream(SCRIPT))) {
+        try (InputStream in = Objects.requireNonNull(Polars.class.getResourceAsStream(SCRIPT))) {
             Files.write(script, in.readAllBytes());
         }
         ProcessBuilder command = new ProcessBuilder(PYTHON, script.toString());
@@ -59,13 +63,20 @@ public final class Calamine implements Contestant {
         pid = Long.parseLong(awaitReply()); // python3 can be a wrapper with another id
     }
 
-    /** Whether {@code python3} on the PATH has the libraries. */
-    public static boolean isInstalled() throws InterruptedException {
-        return isInstalled(PYTHON);
+    /** The message for a machine that lacks what a contestant needs of Python; empty if nothing is missing. */
+    public static Optional<String> missing(ContestantKind kind) throws InterruptedException {
+        List<String> libraries = LIBRARIES.getOrDefault(kind, List.of());
+        return libraries.isEmpty() || isInstalled(PYTHON, libraries)
+                ? Optional.empty()
+                : Optional.of("""
+        %s is left out: it needs python3 on the PATH with %s. To install and use that:
+          micromamba create -n polars -c conda-forge python fastexcel polars pyarrow
+          micromamba run -n polars ./landfall bench\
+        """.formatted(kind.word(), String.join(", ", libraries)));
     }
 
-    static boolean isInstalled(String interpreter) throws InterruptedException {
-        ProcessBuilder imports = new ProcessBuilder(interpreter, "-c", "import fastexcel, polars, pyarrow")
+    static boolean isInstalled(String interpreter, List<String> libraries) throws InterruptedException {
+        ProcessBuilder imports = new ProcessBuilder(interpreter, "-c", "import " + String.join(", ", libraries))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
         try {
@@ -77,9 +88,9 @@ public final class Calamine implements Contestant {
 
     @Override
     public Outcome run(CaseData data, Path output) throws IOException {
-        String good = output.resolve("good.parquet").toString();
-        String bad = output.resolve("bad.parquet").toString();
-        String request = request(data).put("good", good).put("bad", bad) + "\n";
+        String good = output.resolve("good-*.parquet").toString();
+        String bad = output.resolve("bad-*.parquet").toString();
+        String request = request(data).put("output", output.toString()) + "\n";
         ProcessMeter meter = ProcessMeter.begin(List.of(pid));
         long begin = System.nanoTime();
         requests.write(request);
@@ -95,7 +106,26 @@ public final class Calamine implements Contestant {
         ObjectNode request = Json.mapper().createObjectNode();
         ObjectNode types = request.putObject("types");
         contract.columns().forEach(column -> types.put(column.name(), RuleSql.type(column.type())));
-        return request.put("file", data.files().get(0).toString()).put("broken", RULES.broken(contract));
+        ObjectNode formats = request.putObject("formats");
+        for (Column column : contract.columns()) {
+            if (column.type() instanceof ColumnType.Timestamp time) {
+                formats.put(column.name(), RuleSql.strptime(time.format(), "%3f"));
+            } else if (column.type() instanceof ColumnType.Date day) {
+                formats.put(column.name(), RuleSql.strptime(day.format(), ""));
+            }
+        }
+        ArrayNode files = request.putArray("files");
+        data.files().forEach(file -> files.add(file.toString()));
+        RuleSql ofText = new RuleSql(
+                column -> column.type() instanceof ColumnType.Text ? column.name() : "typed_" + column.name(),
+                RULES.matches(),
+                RULES.text());
+        return request.put("workbook", data.isWorkbook())
+                .put("delimiter", String.valueOf(contract.csv().delimiter()))
+                .put("decimal_comma", contract.csv().decimalSeparator() == ',')
+                .put("utf8", contract.csv().charset().equals("UTF-8"))
+                .put("broken", RULES.broken(contract))
+                .put("broken_text", ofText.broken(contract));
     }
 
     private String awaitReply() throws IOException {

@@ -1,0 +1,5 @@
+/** The contestants in Python: Polars, with calamine for workbooks. */
+@NullMarked
+package io.landfall.bench.polars;
+
+import org.jspecify.annotations.NullMarked;
