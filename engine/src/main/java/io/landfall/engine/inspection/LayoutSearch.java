@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Table;
+import io.landfall.contract.template.TemplateLayout;
 import io.landfall.engine.layout.BookFinder;
 import io.landfall.engine.layout.TableFinder;
 import io.landfall.engine.layout.decision.Decisions;
@@ -15,6 +16,7 @@ import io.landfall.format.container.Container;
 import io.landfall.format.csv.RecordScanner;
 import io.landfall.format.csv.TextSource;
 import io.landfall.format.record.RecordGrid;
+import io.landfall.format.sheet.Book;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -99,7 +101,14 @@ final class LayoutSearch {
                     "no-table",
                     Message.of("draft.no-table").with("kind", recognised.title())); // mostly the same table once more
         }
-        FileFormat format = recognised.hasSheets() ? addBook(entry, recognised) : addTable(entry, recognised, finder);
+        if (recognised.hasSheets()) {
+            addBook(entry, recognised);
+        } else {
+            noteOtherFormat(addTable(entry, recognised, finder));
+        }
+    }
+
+    private void noteOtherFormat(FileFormat format) {
         if (format != contract.format()) {
             decisions.note(Message.of("reading.differs")
                     .with("found", format.title())
@@ -107,14 +116,20 @@ final class LayoutSearch {
         }
     }
 
-    private FileFormat addBook(Container.Entry entry, FileFormat format) throws IOException {
+    private void addBook(Container.Entry entry, FileFormat format) throws IOException {
         explainsBetter = true;
-        BookFinder finder = new BookFinder(terms(contract, decisions));
-        for (Table table : finder.tables(entry.number(), Formats.book(format, container, entry.number()))) {
+        Book book = Formats.book(format, container, entry.number());
+        boolean isTemplate = TemplateLayout.isReadBy(contract)
+                && book.sheets().stream().anyMatch(sheet -> sheet.name().equals(TemplateLayout.LISTS));
+        BookFinder finder =
+                new BookFinder(terms(isTemplate ? TemplateLayout.declaredIn(contract) : contract, decisions));
+        for (Table table : finder.tables(entry.number(), book)) {
             tables.addRecords(contract, container, format, table);
         }
         finder.parameters().forEach(parameters::putIfAbsent);
-        return format;
+        if (!isTemplate) {
+            noteOtherFormat(format);
+        }
     }
 
     private FileFormat addTable(Container.Entry entry, FileFormat recognised, TableFinder finder) throws IOException {

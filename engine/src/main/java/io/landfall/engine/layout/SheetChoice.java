@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
+import io.landfall.contract.template.TemplateLayout;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.ColumnNames;
 import io.landfall.engine.layout.header.CrossTable;
@@ -62,7 +63,7 @@ final class SheetChoice {
     List<Sheet> of(Book book) throws IOException {
         Sheet first = book.sheets().get(0);
         Set<Sheet> others = book.sheets().stream()
-                .filter(sheet -> !sheet.isEmpty())
+                .filter(sheet -> !sheet.isEmpty() && !sheet.name().equals(TemplateLayout.LISTS))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         List<Sheet> chosen;
         if (contract.format().hasSheets()
