@@ -58,6 +58,7 @@ import io.landfall.bot.people.PersonButton;
 import io.landfall.bot.person.CommandRecords;
 import io.landfall.bot.person.Persons;
 import io.landfall.bot.picture.PicturePages;
+import io.landfall.bot.receipt.Receipts;
 import io.landfall.bot.report.GoneDocuments;
 import io.landfall.bot.report.OutboxDocuments;
 import io.landfall.bot.report.ReportCommand;
@@ -77,6 +78,7 @@ import io.landfall.bot.subscription.MessagesCommand;
 import io.landfall.bot.table.TablePages;
 import io.landfall.bot.telegram.FileSource;
 import io.landfall.bot.text.Texts;
+import io.landfall.bot.totals.KeptFileTotals;
 import io.landfall.bot.totals.KeptTotals;
 import io.landfall.bot.upload.InboxFolder;
 import io.landfall.bot.upload.SentFiles;
@@ -142,6 +144,8 @@ final class Bot implements AutoCloseable {
     private final WatchDatasets watchDatasets;
 
     private final KeptTotals totals;
+    private final KeptFileTotals fileTotals;
+    private final Receipts receipts;
     private final List<WebFeature> pages;
     private final List<BackgroundWorker> workers = new ArrayList<>();
 
@@ -174,6 +178,8 @@ final class Bot implements AutoCloseable {
         this.webCommands = new WebCommands(database, events, records, clock);
         this.hdfs = WebHdfsFiles.at(settings.webHdfs(), settings.hdfs());
         this.totals = new KeptTotals(database, settings.rows(), changes::touch, clock);
+        this.fileTotals = new KeptFileTotals(settings.rows(), clock);
+        this.receipts = new Receipts(datasets, fileTotals);
         this.watchDatasets = new WatchDatasets(database, datasets, hdfs, totals, changes::touch, events, files, clock);
 
         this.fileNotifier =
@@ -302,6 +308,11 @@ final class Bot implements AutoCloseable {
         return totals;
     }
 
+    /** Adds up the rows of files, for their receipts. */
+    KeptFileTotals fileTotals() {
+        return fileTotals;
+    }
+
     /** Finds the files that no longer wait. */
     GoneDocuments goneDocuments() {
         return new GoneDocuments(database, reports, new OutboxDocuments(settings.outbox()), changes);
@@ -355,6 +366,7 @@ final class Bot implements AutoCloseable {
         PublishEvents publish = publishEvents(publisher);
         workers.add(BackgroundWorker.start("publish", toPublish, publish::publishWaiting));
         workers.add(BackgroundWorker.start("totals", totals.signal(), totals::refresh));
+        workers.add(BackgroundWorker.start("file-totals", fileTotals.signal(), fileTotals::refresh));
         work("mail", mails::sendNext);
         work("digests", digests::showChanged);
         work("waiting-files", waitingFiles::check);

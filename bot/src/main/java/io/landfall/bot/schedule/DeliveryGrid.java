@@ -136,11 +136,31 @@ public final class DeliveryGrid {
                 .toList();
     }
 
+    /** What a sender should send next, the oldest first: what they owe, or else the first open period from today on. */
+    public List<Delivery> next(String sender) {
+        List<Delivery> open = owed.descendingSet().stream()
+                .filter(period -> isOutstanding(sender, period))
+                .map(rules::on)
+                .toList();
+        return open.isEmpty()
+                ? Stream.iterate(
+                                rules.on(now.atZone(rules.zone()).toLocalDate()),
+                                delivery -> rules.on(delivery.to().plusDays(1)))
+                        .limit(MAX_OWED)
+                        .filter(delivery -> isOutstanding(sender, delivery.from()))
+                        .limit(1)
+                        .toList()
+                : open;
+    }
+
+    /** Whether a period lacks the file of an expected sender, due or not. */
+    public boolean isOutstanding(String sender, LocalDate period) {
+        return expected.contains(sender) && !totals.of(sender, period).delivered() && !isExcused(sender, period);
+    }
+
     /** The senders without whose files a period is not complete, whether it is due or not. */
     List<String> outstanding(LocalDate period) {
-        return expected.stream()
-                .filter(sender -> !totals.of(sender, period).delivered() && !isExcused(sender, period))
-                .toList();
+        return expected.stream().filter(sender -> isOutstanding(sender, period)).toList();
     }
 
     /** Whether no file at all is expected for a period. */

@@ -4,12 +4,15 @@ import io.landfall.bot.database.Transaction;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PublishRules;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.schedule.DeliveryRules;
 import io.landfall.contract.sender.Senders;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -102,27 +105,76 @@ final class TotalsQuery {
                 version.newestSeal());
     }
 
-    SenderTotals published(Transaction rows, Version version) {
+    private Optional<String> table(Transaction rows) {
         String name = contract.dataset().replace('-', '_');
-        Optional<String> table = rows.first(
+        return rows.first(
                 "select name from landfall.tables where dataset = ? and coalesce(full_name, name) in (?, ?) order by length(coalesce(full_name, name))",
                 row -> row.getString(1),
                 contract.dataset(),
                 name,
                 name + "_rows");
+    }
+
+    private Optional<String> time(Transaction rows, String table) {
+        return contract.overview()
+                .time()
+                .flatMap(column -> values(rows, table, column, type -> asLocalTime(column, type)));
+    }
+
+    private static Optional<String> number(Transaction rows, String table, String column) {
+        return values(rows, table, column, type -> NUMBERS.contains(type) ? "::numeric" : "");
+    }
+
+    private static String quoted(String table) {
+        return '"' + table.replace("\"", "\"\"") + '"';
+    }
+
+    /** Empty until that generation is published. */
+    Optional<FileTotals> ofFile(Transaction rows, FileRef file) {
+        return rows.first(
+                        "select _file from landfall.files where dataset = ? and file_id = ? and generation = ? and status = 'sealed'",
+                        row -> row.getInt(1),
+                        file.dataset(),
+                        file.fileId(),
+                        file.generation())
+                .flatMap(number -> table(rows).flatMap(table -> ofFile(rows, table, number)));
+    }
+
+    private Optional<FileTotals> ofFile(Transaction rows, String table, int file) {
+        List<String> columns = contract.overview().total().stream().toList();
+        String sums = columns.stream()
+                .map(column -> ", sum(" + number(rows, table, column).orElse("null::numeric") + ")")
+                .collect(Collectors.joining());
+        String sql = "select count(*), min(%1$s)::date, max(%1$s)::date%2$s from landfall.%3$s r where _file = ?"
+                .formatted(time(rows, table).orElse("null::date"), sums, quoted(table));
+        return rows.first(
+                sql,
+                row -> {
+                    List<Map.Entry<String, BigDecimal>> found = new ArrayList<>();
+                    for (int i = 0; i < columns.size(); i++) {
+                        if (row.getObject(4 + i) instanceof BigDecimal sum) {
+                            found.add(Map.entry(columns.get(i), sum));
+                        }
+                    }
+                    return new FileTotals(
+                            row.getLong(1),
+                            Optional.ofNullable(row.getObject(2, LocalDate.class)),
+                            Optional.ofNullable(row.getObject(3, LocalDate.class)),
+                            found);
+                },
+                file);
+    }
+
+    SenderTotals published(Transaction rows, Version version) {
+        Optional<String> table = table(rows);
         if (table.isEmpty()) {
             return new SenderTotals(
                     Map.of(), contract.overview().time().isPresent(), total.isPresent(), version.newestSeal());
         }
-        Optional<String> time = contract.overview()
-                .time()
-                .flatMap(column -> values(rows, table.get(), column, type -> asLocalTime(column, type)));
-        Optional<String> number = total.flatMap(
-                column -> values(rows, table.get(), column, type -> NUMBERS.contains(type) ? "::numeric" : ""));
+        Optional<String> time = time(rows, table.get());
+        Optional<String> number = total.flatMap(column -> number(rows, table.get(), column));
         String sql = PUBLISHED.formatted(
-                time.map(this::period).orElse(periodOfArrival()),
-                number.orElse("0"),
-                '"' + table.get().replace("\"", "\"\"") + '"');
+                time.map(this::period).orElse(periodOfArrival()), number.orElse("0"), quoted(table.get()));
         return new SenderTotals(
                 cells(rows, sql, Senders.PARAMETER), time.isPresent(), number.isPresent(), version.newestSeal());
     }

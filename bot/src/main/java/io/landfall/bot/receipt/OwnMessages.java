@@ -1,0 +1,49 @@
+package io.landfall.bot.receipt;
+
+import io.landfall.contract.message.Message;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Selects the messages that are about nothing but a file's own content. Any other code, a new one too, stays with the owner: it may
+ * name other files, their figures, people or paths.
+ */
+final class OwnMessages {
+    private static final Pattern OWN = Pattern.compile(
+            "(reading|sheet|left-out|text|format|incomplete|xlsx|xml|json|dbf|avro|parquet|zip|companion)\\..*"
+                    + "|note\\.(missing-columns|unknown-columns|zip-left-out|oversized)"
+                    + "|file\\.((missing|unexpected)-columns|(no|few|many)-rows|many-rejected|many-keys|checksum|no-checksum)"
+                    + "|correction\\.(note\\.(replaced|edited)|bad-lines?|too-long)|wait\\.(rest|companions|data-file)|draft\\.no-table");
+
+    /** Messages that quote others, such as an answered question, may have one of these inside. */
+    private static final Pattern FOREIGN = Pattern.compile(
+            "(unusual|comparison|replace|sql|sender)\\..*|.*(same-rows|same-content|foreign|uncoded).*");
+
+    /** How a file differs from what the contract declares means nothing to someone who never saw the contract. */
+    private static final Set<String> TECHNICAL =
+            Set.of("reading.differs", "reading.headers", "reading.quotes", "reading.spelling", "reading.defect");
+
+    private OwnMessages() {}
+
+    /** The parts of a message that a sender may read. */
+    static Stream<Message> in(Message message) {
+        if (message.code().equals("common.all")) {
+            return inside(message).flatMap(OwnMessages::in);
+        }
+        return Stream.of(message)
+                .filter(one -> OWN.matcher(one.code()).matches() && !TECHNICAL.contains(one.code()) && !isForeign(one));
+    }
+
+    private static boolean isForeign(Message message) {
+        return FOREIGN.matcher(message.code()).matches() || inside(message).anyMatch(OwnMessages::isForeign);
+    }
+
+    private static Stream<Message> inside(Message message) {
+        return message.values().values().stream()
+                .<Object>flatMap(value -> value instanceof List<?> items ? items.stream() : Stream.of(value))
+                .filter(Message.class::isInstance)
+                .map(Message.class::cast);
+    }
+}

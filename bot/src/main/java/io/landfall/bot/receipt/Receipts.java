@@ -1,0 +1,113 @@
+package io.landfall.bot.receipt;
+
+import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.file.FileView;
+import io.landfall.bot.text.Texts;
+import io.landfall.bot.totals.FileTotals;
+import io.landfall.bot.totals.KeptFileTotals;
+import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.message.Message;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes receipts. One says nothing about any other file: a file that looks unusual beside others is simply stored. */
+public final class Receipts {
+    private final Datasets datasets;
+    private final KeptFileTotals totals;
+
+    /** Takes its parts. */
+    public Receipts(Datasets datasets, KeptFileTotals totals) {
+        this.datasets = datasets;
+        this.totals = totals;
+    }
+
+    /** The receipt of a file as it is now. Never waits. */
+    public Receipt of(FileView file, Texts texts) {
+        String outcome = outcome(file);
+        List<Receipt.Line> lines = new ArrayList<>();
+        List<Message> remarks = new ArrayList<>(List.of(file.message()));
+        boolean isComplete = true;
+        if (Set.of("stored", "partly", "empty").contains(outcome)) {
+            lines.addAll(counts(file.rows(), texts));
+            remarks.addAll(file.notes());
+            Optional<FileTotals> known = totals(file);
+            isComplete = known.isPresent();
+            // Totals of only some rows would be wrong, and would show which keys other files have.
+            known.filter(sums -> sums.rows() == file.rows().stored())
+                    .ifPresent(sums -> lines.addAll(figures(file, sums, texts)));
+        }
+        List<String> sentences = remarks.stream()
+                .flatMap(OwnMessages::in)
+                .map(texts::said)
+                .distinct()
+                .map(Receipts::sentence)
+                .toList();
+        return new Receipt(
+                texts.get("receipt." + outcome, file.rows().quarantined()),
+                lines,
+                sentences.isEmpty() && Set.of("failed", "waiting").contains(outcome)
+                        ? List.of(texts.get("receipt.ask"))
+                        : sentences,
+                isComplete);
+    }
+
+    /** The state of a file as its sender sees it. */
+    static String outcome(FileView file) {
+        return switch (file.state()) {
+            case "unusual" -> file.rows().quarantined() > 0 ? "partly" : "stored";
+            case "proposed" -> "waiting";
+            default -> file.replacedBy().isPresent() ? "replaced" : file.state();
+        };
+    }
+
+    private Optional<FileTotals> totals(FileView file) {
+        return file.rows().stored() == 0
+                ? Optional.of(FileTotals.NONE)
+                : datasets.contract(file.file().dataset())
+                        .flatMap(contract ->
+                                totals.of(contract, file.file(), file.since().orElse(Instant.EPOCH)));
+    }
+
+    private static List<Receipt.Line> counts(RowCounts rows, Texts texts) {
+        List<Receipt.Line> lines = new ArrayList<>();
+        lines.add(new Receipt.Line(
+                texts.get("receipt.rows"),
+                rows.stored() == rows.read()
+                        ? texts.number(rows.stored())
+                        : texts.get("overview.some-of", rows.stored(), rows.read())));
+        if (rows.quarantined() > 0) {
+            lines.add(new Receipt.Line(texts.get("receipt.rejected"), texts.number(rows.quarantined())));
+        }
+        if (rows.skipped() > 0) {
+            lines.add(new Receipt.Line(texts.get("receipt.skipped"), texts.number(rows.skipped())));
+        }
+        return lines;
+    }
+
+    private List<Receipt.Line> figures(FileView file, FileTotals sums, Texts texts) {
+        List<Receipt.Line> lines = new ArrayList<>();
+        String period = Stream.concat(sums.first().stream(), sums.last().stream())
+                .distinct()
+                .map(texts::day)
+                .collect(Collectors.joining(" – "));
+        if (!period.isEmpty()) {
+            lines.add(new Receipt.Line(texts.get("receipt.period"), period));
+        }
+        UnaryOperator<String> titles = datasets.columnTitles(file.file().dataset());
+        sums.sums()
+                .forEach(sum -> lines.add(new Receipt.Line(
+                        texts.get("receipt.total", titles.apply(sum.getKey())), texts.number(sum.getValue()))));
+        return lines;
+    }
+
+    private static String sentence(String text) {
+        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+    }
+}

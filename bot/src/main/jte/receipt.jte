@@ -1,0 +1,17 @@
+@import io.landfall.bot.receipt.Receipt
+@param Receipt receipt
+<div class="receipt">
+  <p><strong>${receipt.headline()}</strong></p>
+  @if(!receipt.lines().isEmpty())
+    <table>
+      @for(Receipt.Line line : receipt.lines())
+        <tr><th scope="row"><bdi>${line.label()}</bdi></th><td>${line.value()}</td></tr>
+      @endfor
+    </table>
+  @endif
+  @if(!receipt.remarks().isEmpty())
+    <ul>
+      @for(String remark : receipt.remarks())<li><bdi>${remark}</bdi></li>@endfor
+    </ul>
+  @endif
+</div>
