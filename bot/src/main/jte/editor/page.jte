@@ -41,6 +41,20 @@
       </fieldset>
     @endfor
 
+    <h2 id="totals">${texts.get("editor.totals")}</h2>
+    <fieldset class="card" data-set="sums">
+      <legend><b>${form.label(Attribute.SUMS)}.</b> ${texts.get("editor.sums")}</legend>
+      <p class="switches">
+        @for(Column column : form.columns())
+          <label><input type="checkbox" value="${column.name()}" checked="${contract.overview().sums().contains(column.name())}"><bdi>${column.title()}</bdi></label>
+        @endfor
+      </p>
+    </fieldset>
+    <div class="fields card">
+      <label>${form.label(Attribute.CATEGORY)}<select data-set="category">@template.editor.options(form.columnsOf("string|integer"), form.text("", Attribute.CATEGORY))</select></label>
+      <label>${form.label(Attribute.REPORT_LANGUAGE)}<select data-set="report-language">@template.editor.options(form.choices("editor.usual-language", "en", "ru"), form.text("", Attribute.REPORT_LANGUAGE))</select></label>
+    </div>
+
     <h2 id="senders">${form.label(Attribute.SENDERS)}</h2>
     <p class="hint">${texts.get("editor.senders")}</p>
     <div data-set="senders">

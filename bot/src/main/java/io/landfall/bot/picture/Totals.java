@@ -66,7 +66,8 @@ public record Totals(
     static Totals read(ShownRows rows, Optional<String> sum, Optional<String> by, String month) throws SQLException {
         Optional<Field> number =
                 sum.or(rows.contract().overview()::total).flatMap(name -> ShownRows.named(rows.numbers(), name));
-        Optional<Field> category = by.flatMap(name -> ShownRows.named(rows.categories(), name));
+        Optional<Field> category =
+                by.or(rows.contract().overview()::category).flatMap(name -> ShownRows.named(rows.categories(), name));
         if (category.isEmpty()) {
             category = rows.firstCategory("count(*) FILTER (WHERE c !~ '[0-9]{3}$') > count(*) / 2")
                     .or(() -> rows.categories().stream().findFirst());

@@ -39,6 +39,7 @@
         return members(element).every && members(element);
       case "replacements":
         return all(":checked", element).map((box) => JSON.parse(box.value));
+      case "sums":
       case "key":
       case "delivery":
         return all(":checked", element).map((box) => box.value);
@@ -92,6 +93,9 @@
     check.hidden = false;
     save.hidden = true;
     preview.hidden = true;
+    for (const box of all("[data-set=sums] input")) {
+      box.parentElement.hidden = form.querySelector(`[data-column="${box.value}"]`).dataset.kind !== "number";
+    }
     const [every, ...times] = all("[data-member]", field(form, "expected"));
     times.forEach((control) => { control.parentElement.hidden = control.disabled = !every.value; });
   }

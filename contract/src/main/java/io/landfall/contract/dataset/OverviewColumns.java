@@ -4,27 +4,32 @@ import com.fasterxml.jackson.core.JsonPointer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The columns that a dataset is summed up by ({@code landfall.overview}), declared or guessed.
  *
  * @param time its dates say which period a row belongs to
- * @param total its sum is the dataset's total
+ * @param sums the amounts and quantities, which are added up wherever totals are shown; the dataset's total first
+ * @param category totals are shown for each of its values
  */
-public record OverviewColumns(Optional<String> time, Optional<String> total) {
+public record OverviewColumns(Optional<String> time, List<String> sums, Optional<String> category) {
 
     /** Rows are only counted, by their arrival. */
-    public static final OverviewColumns NONE = new OverviewColumns(Optional.empty(), Optional.empty());
+    public static final OverviewColumns NONE = new OverviewColumns(Optional.empty(), List.of(), Optional.empty());
 
     static final String PROPERTY = "landfall.overview";
 
-    /** Headers of numbers that people add up, the likeliest first. A sum of prices or temperatures means nothing. */
-    private static final List<Pattern> SUMMED = List.of(
-            Pattern.compile(
-                    "(?iuU)\\b(total|amount|sum|revenue|sales|turnover|сумма|выручка|итого|всего|оборот|betrag|summe|umsatz)\\b"),
-            Pattern.compile("(?iuU)\\b(costs?|expenses?|стоимость|затраты|начислено|оплачено|kosten)\\b"),
-            Pattern.compile("(?iuU)\\b(quantity|qty|hours|количество|кол-во|часы|menge|anzahl)\\b"));
+    /** Copies the list. */
+    public OverviewColumns {
+        sums = List.copyOf(sums);
+    }
+
+    /** The column whose sum is the dataset's total. */
+    public Optional<String> total() {
+        return sums.stream().findFirst();
+    }
 
     /**
      * Parses the property at a place.
@@ -46,8 +51,18 @@ public record OverviewColumns(Optional<String> time, Optional<String> total) {
                 declared(document, problems, place.appendProperty("time"), times, "dates")
                         .or(() -> month)
                         .or(() -> times.stream().map(Column::name).findFirst()),
-                declared(document, problems, place.appendProperty("total"), numbers, "numbers")
-                        .or(() -> guessedTotal(numbers)));
+                Stream.concat(
+                                declared(document, problems, place.appendProperty("total"), numbers, "numbers")
+                                        .stream(),
+                                sums(document, problems, place.appendProperty("sums"), numbers))
+                        .distinct()
+                        .toList(),
+                declared(
+                        document,
+                        problems,
+                        place.appendProperty("category"),
+                        categories(columns),
+                        "texts or integers"));
     }
 
     /** The columns that can be added up. */
@@ -59,14 +74,30 @@ public record OverviewColumns(Optional<String> time, Optional<String> total) {
                 .toList();
     }
 
-    private static Optional<String> guessedTotal(List<Column> numbers) {
-        return SUMMED.stream()
-                .flatMap(words -> numbers.stream()
-                        .filter(column -> words.matcher((column.title() + " " + column.source()).replace('_', ' '))
-                                .find())
-                        .sorted(Comparator.comparingInt(column -> column.title().length())))
-                .map(Column::name)
-                .findFirst();
+    /** The columns that rows can be grouped by. */
+    public static List<Column> categories(List<Column> columns) {
+        return columns.stream()
+                .filter(column -> column.type() instanceof ColumnType.Text || column.type() instanceof ColumnType.Int64)
+                .toList();
+    }
+
+    private static Stream<String> sums(
+            ContractDocument document, ContractProblems problems, JsonPointer place, List<Column> numbers) {
+        List<String> declared = IntStream.range(0, document.at(place).size())
+                .boxed()
+                .flatMap(i -> declared(document, problems, place.appendIndex(i), numbers, "numbers").stream())
+                .toList();
+        return numbers.stream()
+                .filter(column -> document.at(place).isArray()
+                        ? declared.contains(column.name())
+                        : SummedHeaders.isSummed(header(column)))
+                .sorted(Comparator.comparingInt((Column column) -> SummedHeaders.rank(header(column)))
+                        .thenComparingInt(column -> column.title().length()))
+                .map(Column::name);
+    }
+
+    private static String header(Column column) {
+        return column.title() + " " + column.source() + " " + column.unit().orElse("");
     }
 
     private static Optional<String> declared(

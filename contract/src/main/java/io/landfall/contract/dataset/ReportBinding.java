@@ -12,9 +12,17 @@ import java.util.Optional;
  * @param options the form's other settings, such as {@code stationName}
  * @param when when reports are made by themselves
  * @param period the form for reports of several files, if it is another one
+ * @param language of the dataset's reports, unless their form has only one
  */
 public record ReportBinding(
-        String form, Map<String, String> columns, Map<String, String> options, When when, Optional<String> period) {
+        String form,
+        Map<String, String> columns,
+        Map<String, String> options,
+        When when,
+        Optional<String> period,
+        Optional<String> language) {
+    /** The form that drafted contracts name for a table. */
+    public static final String TABLE_FORM = "table-totals";
 
     /**
      * When reports are made by themselves.
@@ -35,6 +43,12 @@ public record ReportBinding(
     public ReportBinding {
         columns = Map.copyOf(columns);
         options = Map.copyOf(options);
+    }
+
+    /** In the language of the installation. */
+    public ReportBinding(
+            String form, Map<String, String> columns, Map<String, String> options, When when, Optional<String> period) {
+        this(form, columns, options, when, period, Optional.empty());
     }
 
     /** The column for a role of the form, if one is declared. */

@@ -41,7 +41,8 @@ final class ReportBindingParser {
                         document.at(place.appendProperty("onSeal")).asBoolean(true),
                         onDelivery,
                         schedule(document, problems, place.appendProperty("schedule"))),
-                document.text(place.appendProperty("period")));
+                document.text(place.appendProperty("period")),
+                document.text(place.appendProperty("language")));
         if (!binding.form().matches("[a-z][a-z0-9-]*")) {
             problems.value(
                     place.appendProperty("form"),

@@ -24,6 +24,10 @@ public enum Attribute {
     SAME_KEY,
     DELIVERY,
     MONTH,
+    /** The columns that are added up. An empty list means none; an empty text has them guessed. */
+    SUMS,
+    CATEGORY,
+    REPORT_LANGUAGE,
     UNUSUAL,
     SENDERS,
     EXPECTED,

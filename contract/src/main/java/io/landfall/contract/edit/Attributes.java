@@ -68,6 +68,8 @@ public final class Attributes {
             case SAME_KEY -> editor.property(owner, DatasetEdits.PUBLISH).path("sameKey");
             case DELIVERY -> editor.property(owner, DatasetEdits.DELIVERY);
             case MONTH -> editor.property(owner, DatasetEdits.PUBLISH).path("month");
+            case SUMS, CATEGORY -> editor.property(owner, DatasetEdits.OVERVIEW).path(attribute.word());
+            case REPORT_LANGUAGE -> editor.property(owner, DatasetEdits.REPORT).path("language");
             case UNUSUAL -> editor.property(owner, DatasetEdits.UNUSUAL).asText("warn");
             case SENDERS -> editor.property(owner, DatasetEdits.SENDERS);
             case EXPECTED ->

@@ -3,6 +3,7 @@ package io.landfall.contract.edit;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.message.Message;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,8 @@ final class DatasetEdits {
     static final String IGNORED = "landfall.ignoredColumns";
     static final String INBOX_NAMES = "landfall.inboxNames";
     static final String PUBLISH = "landfall.publish";
-    private static final String REPORT = "landfall.report";
-    private static final String OVERVIEW = "landfall.overview";
+    static final String REPORT = "landfall.report";
+    static final String OVERVIEW = "landfall.overview";
     private static final String SLA = "slaProperties";
     private static final String TIMES = "date|timestamp";
 
@@ -43,6 +44,39 @@ final class DatasetEdits {
         }
         if (!column.isEmpty() && !editor.property(root, PUBLISH).has("files")) {
             publish("files", List.of("xlsx"));
+        }
+        if (!column.isEmpty()
+                && editor.property(root, REPORT) instanceof ObjectNode report
+                && report.path("form").asText().equals(ReportBinding.TABLE_FORM)) {
+            report.withObjectProperty("columns").put("time", column);
+        }
+    }
+
+    void overview(Edit edit) {
+        ObjectNode overview = editor.property(root, OVERVIEW) instanceof ObjectNode known ? known : root.objectNode();
+        edit.texts().forEach(editor::column);
+        if (edit.set() == Attribute.SUMS && (edit.to().isArray() || !edit.isUnset())) {
+            overview.set("sums", ContractEditor.node(edit.texts()));
+            if (!edit.texts().contains(overview.path("total").asText())) {
+                overview.remove("total");
+            }
+        } else {
+            ContractEditor.set(overview, edit.set().word(), edit.text());
+        }
+        editor.setProperty(root, OVERVIEW, overview);
+    }
+
+    void reportLanguage(String language) {
+        if (editor.property(root, REPORT) instanceof ObjectNode report) {
+            ContractEditor.set(report, "language", language);
+        } else if (!language.isEmpty()) {
+            editor.setProperty(
+                    root,
+                    REPORT,
+                    root.objectNode()
+                            .put("form", "data-quality")
+                            .put("onSeal", false)
+                            .put("language", language));
         }
     }
 
@@ -125,10 +159,15 @@ final class DatasetEdits {
         if (editor.property(root, OVERVIEW) instanceof ObjectNode overview) {
             keepIf(overview, "time", TIMES);
             keepIf(overview, "total", "integer|number");
+            keepIf(overview, "category", "string|integer");
+            if (overview.path("sums") instanceof ArrayNode sums) {
+                sums.removeIf(name -> !isColumn(name, "integer|number"));
+            }
             editor.setProperty(root, OVERVIEW, overview);
         }
         JsonNode report = editor.property(root, REPORT);
-        if (report.path("form").asText().equals("table-summary")
+        if (List.of("table-summary", ReportBinding.TABLE_FORM)
+                        .contains(report.path("form").asText())
                 && report.path("columns") instanceof ObjectNode roles) {
             roles.removeIf(column -> dropped.containsKey(column.asText()));
             keepIf(roles, "time", TIMES);
@@ -136,10 +175,14 @@ final class DatasetEdits {
     }
 
     private void keepIf(ObjectNode owner, String role, String types) {
-        if (editor.findColumn(owner.path(role).asText())
-                .filter(column -> ColumnEdits.isOfType(column, types))
-                .isEmpty()) {
+        if (!isColumn(owner.path(role), types)) {
             owner.remove(role);
         }
+    }
+
+    private boolean isColumn(JsonNode name, String types) {
+        return editor.findColumn(name.asText())
+                .filter(column -> ColumnEdits.isOfType(column, types))
+                .isPresent();
     }
 }

@@ -106,7 +106,7 @@ public record Edit(@JsonSetter(nulls = Nulls.AS_EMPTY) String column, Attribute 
 
     /** The same edit after a column got another name. */
     public Edit renamed(String from, String name) {
-        if (List.of(Attribute.KEY, Attribute.DELIVERY).contains(set)) {
+        if (List.of(Attribute.KEY, Attribute.DELIVERY).contains(set) || (set == Attribute.SUMS && !isUnset())) {
             return of(
                     "",
                     set,
@@ -114,7 +114,7 @@ public record Edit(@JsonSetter(nulls = Nulls.AS_EMPTY) String column, Attribute 
                             .map(each -> each.equals(from) ? name : each)
                             .toList());
         }
-        if (set == Attribute.MONTH && text().equals(from)) {
+        if ((set == Attribute.MONTH || set == Attribute.CATEGORY) && text().equals(from)) {
             return of("", set, name);
         }
         JsonNode value = to.deepCopy();

@@ -53,6 +53,9 @@ public final class EditWords {
             case SAME_KEY -> Message.of("edit.label.same-key");
             case DELIVERY -> Message.of("edit.label.delivery");
             case MONTH -> Message.of("edit.label.month");
+            case SUMS -> Message.of("edit.label.sums");
+            case CATEGORY -> Message.of("edit.label.category");
+            case REPORT_LANGUAGE -> Message.of("edit.label.report-language");
             case UNUSUAL -> Message.of("edit.label.unusual");
             case SENDERS -> Message.of("edit.label.senders");
             case EXPECTED -> Message.of("edit.label.expected");
@@ -74,8 +77,8 @@ public final class EditWords {
             case REPLACEMENTS ->
                 Phrases.first(value.valueStream().map(EditWords::replacement).toList(), MAX_NAMED);
             case REQUIRED, FROM_SENDER -> Message.of("edit.yes");
-            case TYPE, SAME_KEY, UNUSUAL -> choice(edit.text());
-            case KEY, DELIVERY, MONTH ->
+            case TYPE, SAME_KEY, UNUSUAL, REPORT_LANGUAGE -> choice(edit.text());
+            case KEY, DELIVERY, MONTH, SUMS, CATEGORY ->
                 Phrases.first(
                         edit.texts().stream().map(contract.contract()::titleOf).toList(), MAX_NAMED);
             case SENDERS -> Phrases.first(value.findValuesAsText("name"), MAX_NAMED);
@@ -124,6 +127,8 @@ public final class EditWords {
             case "week" -> Message.of("edit.choice.week");
             case "month" -> Message.of("edit.choice.month");
 
+            case "en" -> Message.of("edit.choice.english");
+            case "ru" -> Message.of("edit.choice.russian");
             default -> Message.text(word);
         };
     }

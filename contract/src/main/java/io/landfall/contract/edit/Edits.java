@@ -44,6 +44,8 @@ public final class Edits {
                 case SAME_KEY -> dataset.publish("sameKey", edit.text());
                 case DELIVERY -> editor.setProperty(editor.root(), DatasetEdits.DELIVERY, edit.texts());
                 case MONTH -> dataset.month(edit.text());
+                case SUMS, CATEGORY -> dataset.overview(edit);
+                case REPORT_LANGUAGE -> dataset.reportLanguage(edit.text());
                 case UNUSUAL -> editor.setProperty(editor.root(), DatasetEdits.UNUSUAL, edit.text());
                 case SENDERS -> dataset.senders(edit);
                 case EXPECTED -> dataset.expected(edit);

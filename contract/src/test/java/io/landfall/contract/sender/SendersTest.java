@@ -107,7 +107,7 @@ class SendersTest {
     @Test
     void guessesTheColumnsOfTheOverviewUnlessTheyAreDeclared() {
         assertThat(read("senders", "[]").overview())
-                .isEqualTo(new OverviewColumns(Optional.of("day"), Optional.of("paid")));
+                .isEqualTo(new OverviewColumns(Optional.of("day"), List.of("paid", "tax", "pieces"), Optional.empty()));
         assertThat(read("overview", "{total: tax}").overview().total()).contains("tax");
         assertThatThrownBy(() -> read("overview", "{total: day}")).hasMessageContaining("not a column with numbers");
     }

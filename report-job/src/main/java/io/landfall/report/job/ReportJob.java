@@ -220,7 +220,9 @@ public final class ReportJob implements AutoCloseable {
                 binding,
                 entries,
                 request.extent(),
-                form.file().language().isEmpty() ? language : form.file().language());
+                form.file().language().isEmpty()
+                        ? contract.report().flatMap(ReportBinding::language).orElse(language)
+                        : form.file().language());
         TimeLimit time = new TimeLimit(session, timeLimit);
         try (time) {
             return publish(request, reportId, ending, source, new FormQueries(session, rootPath, source));

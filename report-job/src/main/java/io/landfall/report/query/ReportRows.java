@@ -69,6 +69,11 @@ final class ReportRows {
         return ofDays.current();
     }
 
+    /** The current rows of the report's files, also those of other days, with the columns of the dataset alone. */
+    Dataset<Row> ofAllDays() {
+        return ofFiles.current();
+    }
+
     /** Ids of the files that have rows within the days, current or replaced. */
     List<String> fileIds() {
         return ofDays.all().select(CuratedRows.FILE_ID).distinct().collectAsList().stream()

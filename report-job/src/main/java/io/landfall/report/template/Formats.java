@@ -37,6 +37,9 @@ public final class Formats {
 
     private static final String MISSING = "–";
 
+    /** In a pattern: as many decimals as the row's {@code digits}, or else as the value has. */
+    private static final String OWN_DIGITS = ".*";
+
     private final Locale locale;
     private final boolean isRussian;
     private final Map<String, String> patterns;
@@ -129,7 +132,13 @@ public final class Formats {
         }
         BigDecimal exact = value instanceof BigDecimal decimal ? decimal : new BigDecimal(value.toString());
         if (!pattern.isEmpty()) {
-            DecimalFormat format = new DecimalFormat(pattern, DecimalFormatSymbols.getInstance(locale));
+            DecimalFormat format =
+                    new DecimalFormat(pattern.replace(OWN_DIGITS, ""), DecimalFormatSymbols.getInstance(locale));
+            if (pattern.contains(OWN_DIGITS)) {
+                int own = digits.orElse(exact.scale() > MOST_DIGITS ? USUAL_DIGITS : exact.scale());
+                format.setMaximumFractionDigits(own);
+                format.setMinimumFractionDigits(own);
+            }
             BigDecimal rounded = round(exact, format.getMaximumFractionDigits()); // or -0.04 would be -0.0
             return new Shown(format.format(rounded), new Cell.Figure(rounded));
         }

@@ -73,7 +73,9 @@ final class CompareFiles {
         List<List<String>> now = rows(after, columns);
         List<Message> sums = new ArrayList<>();
         for (int i = 0; i < columns.size(); i++) {
-            if (!key.contains(i) && isNumber(before, columns.get(i)) && isNumber(after, columns.get(i))) {
+            if (contract.overview().sums().contains(names.get(i))
+                    && isNumber(before, columns.get(i))
+                    && isNumber(after, columns.get(i))) {
                 change(columns.get(i), sum(old, i), sum(now, i)).ifPresent(sums::add);
             }
         }
