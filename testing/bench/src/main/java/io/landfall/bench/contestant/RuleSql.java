@@ -3,8 +3,8 @@ package io.landfall.bench.contestant;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -21,31 +21,35 @@ public record RuleSql(Function<Column, String> value, BinaryOperator<String> mat
 
     /** The first rule that a row breaks, as {@code <column>:<rule>}, or NULL. */
     public String broken(DatasetContract contract) {
-        return contract.columns().stream()
-                .flatMap(column -> cases(column).stream())
+        return conditions(contract).entrySet().stream()
+                .map(rule -> "WHEN " + rule.getValue() + " THEN '" + rule.getKey() + "'")
                 .collect(Collectors.joining(" ", "CASE ", " END"));
     }
 
-    private List<String> cases(Column column) {
-        List<String> cases = new ArrayList<>();
+    /** When each rule is broken, by {@code <column>:<rule>}, in their order. */
+    public Map<String, String> conditions(DatasetContract contract) {
+        Map<String, String> cases = new LinkedHashMap<>();
+        contract.columns().forEach(column -> add(column, cases));
+        return cases;
+    }
+
+    private void add(Column column, Map<String, String> cases) {
         String typed = value.apply(column);
-        String label = " THEN '" + column.name() + ":";
+        String name = column.name();
         if (column.required()) {
-            cases.add("WHEN " + column.name() + " IS NULL" + label + "required'");
+            cases.put(name + ":required", name + " IS NULL");
         }
-        if (!typed.equals(column.name())) {
-            cases.add("WHEN " + column.name() + " IS NOT NULL AND " + typed + " IS NULL" + label + "type'");
+        if (!typed.equals(name)) {
+            cases.put(name + ":type", name + " IS NOT NULL AND " + typed + " IS NULL");
         }
-        column.minimum().ifPresent(least -> cases.add("WHEN " + typed + " < " + least + label + "minimum'"));
-        column.maximum().ifPresent(most -> cases.add("WHEN " + typed + " > " + most + label + "maximum'"));
+        column.minimum().ifPresent(least -> cases.put(name + ":minimum", typed + " < " + least));
+        column.maximum().ifPresent(most -> cases.put(name + ":maximum", typed + " > " + most));
         column.pattern()
-                .ifPresent(pattern ->
-                        cases.add("WHEN NOT " + matches.apply(typed, text.apply(pattern)) + label + "pattern'"));
+                .ifPresent(pattern -> cases.put(name + ":pattern", "NOT " + matches.apply(typed, text.apply(pattern))));
         if (!column.allowed().isEmpty()) {
             String words = column.allowed().stream().map(text).collect(Collectors.joining(", "));
-            cases.add("WHEN " + typed + " NOT IN (" + words + ")" + label + "enum'");
+            cases.put(name + ":enum", typed + " NOT IN (" + words + ")");
         }
-        return cases;
     }
 
     /** The SQL type of a column. */

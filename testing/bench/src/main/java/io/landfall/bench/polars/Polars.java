@@ -120,12 +120,12 @@ public final class Polars implements Contestant {
                 column -> column.type() instanceof ColumnType.Text ? column.name() : "typed_" + column.name(),
                 RULES.matches(),
                 RULES.text());
+        RULES.conditions(contract).forEach(request.putObject("rules")::put);
+        ofText.conditions(contract).forEach(request.putObject("text_rules")::put);
         return request.put("workbook", data.isWorkbook())
                 .put("delimiter", String.valueOf(contract.csv().delimiter()))
                 .put("decimal_comma", contract.csv().decimalSeparator() == ',')
-                .put("utf8", contract.csv().charset().equals("UTF-8"))
-                .put("broken", RULES.broken(contract))
-                .put("broken_text", ofText.broken(contract));
+                .put("utf8", contract.csv().charset().equals("UTF-8"));
     }
 
     private String awaitReply() throws IOException {

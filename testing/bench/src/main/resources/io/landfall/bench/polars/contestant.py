@@ -1,8 +1,8 @@
 """Checks rows and writes them as Parquet with Polars' streaming engine. Workbooks are read with fastexcel (calamine).
 
 Prints its process id when it is ready. Then reads one JSON request a line, and prints "done" after each.
-In a request, `types` has the SQL type of each column, and `broken` is SQL for a row's first broken rule, as column:rule.
-`broken_text` is the same for columns of text, each with its value in typed_<column>.
+In a request, `types` has the SQL type of each column, and `rules` has SQL for when each column:rule is broken.
+`text_rules` is the same for columns of text, each with its value in typed_<column>.
 """
 
 import json
@@ -24,17 +24,22 @@ CELL_TYPES = {
 }
 
 
-def sinks(request, checked, values, name):
-    """The queries that write good and bad rows. Collected together, they share one scan."""
-    reason = pl.col("broken")
-    good = checked.filter(reason.is_null()).select(values)
-    bad = checked.filter(reason.is_not_null()).select(
-        *request.types, reason.str.split_exact(":", 1).struct.rename_fields(["column", "rule"]).struct.unnest()
-    )
-    return [
-        rows.sink_parquet(f"{request.output}/{kind}-{name}.parquet", compression="snappy", maintain_order=False, lazy=True)
-        for kind, rows in (("good", good), ("bad", bad))
-    ]
+def write_good(request, rows, conditions, values, name, kept=pl.all()):
+    """Writes the rows that meet no condition, and returns the others. The two queries share one scan."""
+    checked = rows.with_columns(is_bad=pl.any_horizontal(conditions).fill_null(False))
+    good = checked.filter(~pl.col("is_bad")).select(values)
+    sink = good.sink_parquet(f"{request.output}/good-{name}.parquet", compression="snappy", lazy=True)
+    return pl.collect_all([sink, checked.filter("is_bad").select(kept)], engine="streaming")[1]
+
+
+def write(request, rows, rules, values):
+    """Only bad rows get the name of their rule: for all rows, that would double the time."""
+    conditions = {name: pl.sql_expr(sql) for name, sql in rules.items()}
+    bad = write_good(request, rows, list(conditions.values()), values, "rows").rechunk()
+    reason = pl.coalesce(pl.when(broken).then(pl.lit(name)) for name, broken in conditions.items())
+    parts = pl.col("broken").str.split_exact(":", 1).struct.rename_fields(["column", "rule"]).struct.unnest()
+    named = bad.with_columns(broken=reason).select(*request.types, parts)
+    named.write_parquet(f"{request.output}/bad-rows.parquet", compression="snappy")
 
 
 def workbook(request):
@@ -43,9 +48,8 @@ def workbook(request):
     cell_types = {name: CELL_TYPES[sql.partition("(")[0]] for name, sql in request.types.items()}
     # The eager reader borrows shared strings instead of copying one for each cell.
     cells = fastexcel.read_excel(request.files[0]).load_sheet(0, dtypes=cell_types, eager=True)
-    checked = pl.from_arrow(cells, rechunk=False).lazy().with_columns(broken=pl.sql_expr(request.broken)).collect().lazy()
     values = [pl.sql_expr(f'CAST("{name}" AS {sql})') for name, sql in request.types.items()]
-    pl.collect_all(sinks(request, checked, values, "cells"))
+    write(request, pl.from_arrow(cells, rechunk=False).lazy(), request.rules, values)
 
 
 def parsed(request, name):
@@ -54,7 +58,7 @@ def parsed(request, name):
     if sql == "VARCHAR":
         return text
     if sql == "BOOLEAN":
-        return pl.when(text == "true").then(True).when(text == "false").then(False)
+        return (text == "true") | ((text != "false") & pl.lit(None, pl.Boolean))
     if sql in ("DATE", "TIMESTAMP"):
         return text.str.strptime(pl.Date if sql == "DATE" else pl.Datetime("us"), request.formats[name], strict=False)
     if request.decimal_comma:
@@ -82,13 +86,12 @@ def scan(request, source, numbers=()):
 def as_text(request, source):
     """The typed reader returns null for both an empty and a wrong value. Casting text is as fast, and keeps them apart."""
     typed = scan(request, source).with_columns(parsed(request, name).alias("typed_" + name) for name in request.types)
-    checked = typed.with_columns(broken=pl.sql_expr(request.broken_text))
     values = [pl.col("typed_" + name).alias(name) for name in request.types]
-    pl.collect_all(sinks(request, checked, values, "text"), engine="streaming")
+    write(request, typed, request.text_rules, values)
 
 
 def as_numbers(request):
-    """With decimal commas the typed reader is twice as fast as casts. Only lines with a null are read again as text."""
+    """With decimal commas the typed reader is twice as fast as casts. Only doubtful lines are read again as text."""
     (file,) = request.files
     numbers = [name for name, sql in request.types.items() if sql == "DOUBLE"]
     typed = (
@@ -96,11 +99,8 @@ def as_numbers(request):
         .with_row_index("line", offset=1)
         .with_columns(parsed(request, name).alias(name) for name in request.types if name not in numbers)
     )
-    has_null = pl.any_horizontal(pl.col(*request.types).is_null())
-    checked = typed.with_columns(broken=pl.when(has_null).then(pl.lit("")).otherwise(pl.sql_expr(request.broken))).cache()
-    unclear = pl.col("broken").eq_missing("")
-    queries = sinks(request, checked.filter(~unclear), list(request.types), "numbers")
-    again = {0, *pl.collect_all([checked.filter(unclear).select("line"), *queries], engine="streaming")[0]["line"]}
+    doubts = [pl.col(*request.types).is_null(), *map(pl.sql_expr, request.rules.values())]
+    again = {0, *write_good(request, typed, doubts, list(request.types), "numbers", "line")["line"]}
     with open(file, "rb", buffering=1 << 20) as lines:
         as_text(request, b"".join(line for number, line in enumerate(lines) if number in again))
 
