@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.CommandResult;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.engine.hdfs.Hdfs;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +19,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,6 +70,16 @@ class FileSendersTest {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         Files.writeString(datasets.resolve("sales.odcs.yaml"), CONTRACT.formatted("sales", COLUMN) + SENDERS);
         Files.writeString(datasets.resolve("later.odcs.yaml"), CONTRACT.formatted("later", ""));
+        for (String dataset : List.of("keyed", "racing")) {
+            Files.writeString(
+                    datasets.resolve(dataset + ".odcs.yaml"),
+                    CONTRACT.formatted(dataset, "").replace("string, required", "string, primaryKey: true, required")
+                            + SENDERS
+                            + "  - {property: landfall.publish, value: {sameKey: last}}\n  - {property: landfall.filePattern, value: ['*.csv', '*.zip']}\n");
+        }
+        Files.writeString(
+                datasets.resolve("apart.odcs.yaml"),
+                CONTRACT.formatted("apart", "") + SENDERS + "  - {property: landfall.delivery, value: [day]}\n");
         job = RunningJob.start(folder, datasets, Duration.ofMillis(200), 16 << 10);
     }
 
@@ -72,7 +90,7 @@ class FileSendersTest {
 
     @Test
     void goesByFolderNameOrValueAndFillsTheColumnInAnyCharset() throws Exception {
-        put("sales", "north/a.csv", "S-1,2026-01-01");
+        put("sales", "north/a.csv", "X-1,2026-01-01");
         put("sales", "from South.csv", "N-2,2026-01-02");
         put("sales", "c.csv", "N-3,2026-01-03");
         put("sales", "d.csv", "X-4,2026-01-04");
@@ -147,6 +165,100 @@ class FileSendersTest {
                 "_file,_generation,_row,invoice,day\na.csv,1,2,N-2,2026-01-02\n".getBytes(StandardCharsets.UTF_8));
         assertThat(values(next(attributed), "day")).containsExactly("2026-01-01", "2026-01-02");
         assertThat(next(attributed).sender()).contains("Север");
+    }
+
+    @Test
+    void holdsAFileInASendersFolderThatHasRowsWithTheMarkOfAnother() throws Exception {
+        LedgerEntry held = drop("sales", "north/marked.csv", "N-21,2026-01-01\nS-22,2026-01-02\nS-23,");
+        assertThat(held.question().orElseThrow().text().english())
+                .isEqualTo("This file is from Север, but 1 row is marked as from South. Should it be stored?");
+
+        LedgerEntry stored = answer(held, "store");
+        assertThat(values(stored, "office")).containsExactly("Север", "Север");
+
+        send("correct", stored, Map.of("cells", "[{\"line\": 4, \"column\": \"day\", \"text\": \"2026-01-03\"}]"));
+        assertThat(next(stored).question().map(Question::kind))
+                .as("the answer was not about this row")
+                .contains(Question.Kind.FOREIGN_ROWS);
+    }
+
+    @Test
+    void letsNoKeyTakeThePlaceOfAnotherSendersRowByAFileAZipOrACorrection() throws Exception {
+        LedgerEntry south = drop("keyed", "South/a.csv", "K1,2026-01-01\nK2,2026-01-02\nK3,2026-01-03");
+        put("keyed", "north/a.csv", "K2,2026-01-11\nK4,2026-01-12\nK5,2026-01-13");
+        ByteArrayOutputStream zip = new ByteArrayOutputStream();
+        try (ZipOutputStream out = new ZipOutputStream(zip)) {
+            out.putNextEntry(new ZipEntry("south.csv"));
+            out.write("invoice,day\nK3,2026-01-21\n".getBytes(StandardCharsets.UTF_8));
+        }
+        job.drop("keyed", "north/south.zip", zip.toByteArray());
+        LedgerEntry partly = drop("keyed", "north/b.csv", "K6,2026-01-14\n,2026-01-15");
+        send("correct", partly, Map.of("cells", "[{\"line\": 3, \"column\": \"invoice\", \"text\": \"K1\"}]"));
+
+        LedgerEntry plain = job.closed("keyed", "north/a.csv", 1);
+        for (LedgerEntry held : List.of(plain, job.closed("keyed", "north/south.zip", 1), next(partly))) {
+            assertThat(held.question().orElseThrow().text().english())
+                    .contains("from Север, but 1 row has the same key (invoice) as in «South/a.csv»");
+        }
+        assertThat(answer(next(partly), "refuse").failure().orElseThrow().reason())
+                .isEqualTo("refused");
+        assertThat(counting("keyed")).containsExactlyInAnyOrder(south.file(), partly.file());
+
+        assertThat(values(answer(plain, "store"), "invoice")).containsExactly("K2", "K4", "K5");
+        send("reprocess", south, Map.of());
+        assertThat(next(south).failure()).as("its rows counted before").isEmpty();
+    }
+
+    @Test
+    void storesOneOfTwoSendersFilesThatArriveTogetherWithOneKey() throws Exception {
+        for (String folder : List.of("north", "South")) {
+            put(
+                    "racing",
+                    folder + "/a.csv",
+                    IntStream.range(0, 100)
+                            .mapToObj(n -> (n == 0 ? "K" : "K" + folder + n) + ",2026-01-01")
+                            .collect(Collectors.joining("\n")));
+        }
+
+        assertThat(List.of(job.closed("racing", "north/a.csv", 1), job.closed("racing", "South/a.csv", 1)))
+                .extracting(entry -> entry.question().map(Question::kind))
+                .containsExactlyInAnyOrder(Optional.empty(), Optional.of(Question.Kind.FOREIGN_ROWS));
+    }
+
+    @Test
+    void neitherSkipsNorReplacesNorCorrectsAcrossTheFoldersOfSenders() throws Exception {
+        String rows = "A1,2026-01-01\nA2,2026-01-20\nA3,";
+        LedgerEntry south = drop("apart", "South/jan.csv", rows);
+        job.drop(
+                "apart",
+                "north/apart.rejects.csv",
+                "_file,_generation,_row,invoice,day\nSouth/jan.csv,1,3,A3,2026-01-02\n"
+                        .getBytes(StandardCharsets.UTF_8));
+        LedgerEntry sameBytes = drop("apart", "north/copy.csv", rows);
+        LedgerEntry sameDelivery = drop("apart", "north/jan.csv", "B1,2026-01-01\nB2,2026-01-20");
+
+        assertThat(sameBytes.question().map(Question::kind)).contains(Question.Kind.REPLACES);
+        assertThat(job.closed("apart", "north/apart.rejects.csv", 1)
+                        .failure()
+                        .orElseThrow()
+                        .message())
+                .contains("no file South/jan.csv is stored");
+        LedgerEntry added = answer(sameBytes, "add");
+        assertThat(counting("apart")).containsExactlyInAnyOrder(south.file(), sameDelivery.file(), added.file());
+    }
+
+    private static List<FileRef> counting(String dataset) throws Exception {
+        return Hdfs.connect(job.hdfs().root()).ledger().counting(dataset).stream()
+                .map(LedgerEntry::file)
+                .toList();
+    }
+
+    private static LedgerEntry answer(LedgerEntry asking, String choice) throws Exception {
+        send(
+                "answer",
+                asking,
+                Map.of("question", asking.question().orElseThrow().id(), "choice", choice));
+        return next(asking);
     }
 
     private static void put(String dataset, String name, String rows) throws Exception {

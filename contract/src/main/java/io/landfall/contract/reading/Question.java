@@ -44,11 +44,12 @@ public record Question(Kind kind, String subject, String scope, Message text, Li
         SAME_ROWS,
         UNUSUAL,
         REPLACES,
-        SHEET;
+        SHEET,
+        FOREIGN_ROWS;
 
         /** Whether an answer can hold for later files. */
         public boolean canLast() {
-            return this != TOTAL && this != SAME_ROWS && this != UNUSUAL && this != REPLACES;
+            return this != TOTAL && this != SAME_ROWS && this != UNUSUAL && this != REPLACES && this != FOREIGN_ROWS;
         }
 
         /** The name of such a question in {@code landfall.open}, such as {@code date-order}. */

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The senders of a dataset ({@code landfall.senders}).
@@ -77,7 +78,8 @@ public record Senders(List<Sender> all, List<String> columns) {
                 .map(Sender::name);
     }
 
-    private Optional<Sender> ofFolder(String path) {
+    /** The sender in whose folder a path below the dataset's folder is. */
+    public Optional<Sender> ofFolder(String path) {
         if (all.isEmpty() || path.indexOf('/') < 0) {
             return Optional.empty();
         }
@@ -93,6 +95,18 @@ public record Senders(List<Sender> all, List<String> columns) {
      * @param names the columns of the rows
      */
     public Optional<String> ofRows(List<String> names, List<List<Optional<String>>> rows) {
+        Function<List<Optional<String>>, Optional<String>> ofRow = byMarks(names);
+        Map<String, Integer> counts = new HashMap<>();
+        rows.forEach(row -> ofRow.apply(row).ifPresent(name -> counts.merge(name, 1, Integer::sum)));
+        int marked = counts.values().stream().mapToInt(Integer::intValue).sum();
+        return counts.entrySet().stream()
+                .filter(count -> count.getValue() * 2 > rows.size() && count.getValue() * 10 >= marked * 9)
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /** Gives the sender whose mark a row with these columns has. The longest mark wins. */
+    public Function<List<Optional<String>>, Optional<String>> byMarks(List<String> names) {
         List<Sender> longestFirst = all.stream()
                 .filter(sender -> sender.mark()
                         .filter(mark -> names.contains(mark.column()))
@@ -100,23 +114,24 @@ public record Senders(List<Sender> all, List<String> columns) {
                 .sorted(Comparator.comparingInt(
                         sender -> -sender.mark().orElseThrow().text().length()))
                 .toList();
-        Map<String, Integer> counts = new HashMap<>();
-        for (List<Optional<String>> row : rows) {
+        return row -> {
             for (Sender sender : longestFirst) {
                 Sender.Mark mark = sender.mark().orElseThrow();
                 if (row.get(names.indexOf(mark.column()))
                         .map(String::strip)
                         .filter(mark::matches)
                         .isPresent()) {
-                    counts.merge(sender.name(), 1, Integer::sum);
-                    break;
+                    return Optional.of(sender.name());
                 }
             }
-        }
-        int marked = counts.values().stream().mapToInt(Integer::intValue).sum();
-        return counts.entrySet().stream()
-                .filter(count -> count.getValue() * 2 > rows.size() && count.getValue() * 10 >= marked * 9)
-                .map(Map.Entry::getKey)
-                .findFirst();
+            return Optional.empty();
+        };
+    }
+
+    /** Whether one path is in the folder of a sender, and the other shows that it is another sender's. */
+    public boolean areApart(String path, String other) {
+        return ofFolder(path)
+                .flatMap(sender -> ofPath(other).filter(name -> !name.equals(sender.name())))
+                .isPresent();
     }
 }

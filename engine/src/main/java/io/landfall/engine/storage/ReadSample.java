@@ -43,16 +43,14 @@ public final class ReadSample {
                 ? new SampleRows(contract)
                 : new SampleRows(PartFooter.read(hdfs, parts.get(0).path()).schema());
         sample.keeping(kept);
-        FilterCompat.Filter ofFile = FilterCompat.get(and(
-                eq(binaryColumn(PartSchema.FILE_ID), Binary.fromString(file.fileId())),
-                eq(intColumn(PartSchema.GENERATION), file.generation())));
+
         for (Part part : parts) {
             if (sample.isFull()) {
                 break;
             }
             try (ParquetReader<Group> rows = ParquetReader.builder(new GroupReadSupport(), hdfs.path(part.path()))
                     .withConf(hdfs.configuration())
-                    .withFilter(ofFile)
+                    .withFilter(rowsOf(file))
                     .build()) {
                 Group row = rows.read();
                 while (row != null && !sample.isFull()) {
@@ -62,5 +60,12 @@ public final class ReadSample {
             }
         }
         return sample;
+    }
+
+    /** A part may have the rows of several files. */
+    static FilterCompat.Filter rowsOf(FileRef file) {
+        return FilterCompat.get(and(
+                eq(binaryColumn(PartSchema.FILE_ID), Binary.fromString(file.fileId())),
+                eq(intColumn(PartSchema.GENERATION), file.generation())));
     }
 }

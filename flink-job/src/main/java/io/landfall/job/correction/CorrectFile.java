@@ -71,8 +71,12 @@ final class CorrectFile {
         }
     }
 
-    /** Corrects rows; done again for the same correction, it gives the same result. */
-    Result correct(Claim correction, String name, List<Row> rows) throws IOException {
+    /**
+     * Corrects rows; done again for the same correction, it gives the same result.
+     *
+     * @param sender in whose folder the correction is; the files of all others are unknown to it
+     */
+    Result correct(Claim correction, Optional<String> sender, String name, List<Row> rows) throws IOException {
         String dataset = correction.unit().dataset();
         String id = "correction " + correction.unit().id();
         String fileId = FileRef.idOf(dataset, name);
@@ -83,7 +87,8 @@ final class CorrectFile {
         FileHistory.OfFile known = history.of(dataset, fileId);
         Optional<LedgerEntry> counting = known.correctable()
                 .filter(entry -> known.hasSameRecords(rows.get(0).generation(), entry))
-                .or(known::newestSealed);
+                .or(known::newestSealed)
+                .filter(entry -> sender.isEmpty() || sender.equals(entry.sender()));
         Result result = counting.isEmpty()
                 ? new Result(
                         name,

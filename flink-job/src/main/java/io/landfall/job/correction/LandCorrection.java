@@ -7,6 +7,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.sender.Sender;
 import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
@@ -89,9 +90,11 @@ public final class LandCorrection {
         entry.contract(contract.version(), contract.sha256()).content(Optional.of(raw), Hashes.sha256(content));
         Map<String, List<Row>> rows =
                 new CorrectedTable(contract).read(file.file().name(), content, file.arrivedAt());
+        Optional<String> sender =
+                contract.senders().ofFolder(file.file().name()).map(Sender::name);
         List<Result> results = new ArrayList<>();
         for (Map.Entry<String, List<Row>> each : rows.entrySet()) {
-            results.add(correcting.correct(claim, each.getKey(), each.getValue()));
+            results.add(correcting.correct(claim, sender, each.getKey(), each.getValue()));
         }
         List<Message> notes = new ArrayList<>();
         results.forEach(result -> notes.addAll(result.codedNotes()));

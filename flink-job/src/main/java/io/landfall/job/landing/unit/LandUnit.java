@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -199,7 +200,10 @@ public final class LandUnit {
         SameRows sameRows = new SameRows(hdfs, claim, copied.files());
         for (CopiedFile file : copied.files()) {
             FileRef holder = file.isRefused() ? null : holders.get(file.sha256());
-            if (holder != null) {
+            // Two offices may rightly send the same bytes. Sealing asks about files that are so alike.
+            Predicate<FileRef> isRepeated =
+                    other -> !contract.senders().areApart(file.file().name(), other.name());
+            if (holder != null && isRepeated.test(holder)) {
                 repeated.put(file.file(), holder);
                 files.add(ExaminedFile.stopped(file, Optional.empty(), file.companions()));
                 continue;
@@ -207,14 +211,16 @@ public final class LandUnit {
             ExaminedFile examined = sameRows.check(examining.examine(claim, contract, file, copied.single()));
             files.add(examined);
             if (skipsDuplicates && examined.failure().isEmpty()) {
-                holders.put(file.sha256(), file.file());
+                holders.putIfAbsent(file.sha256(), file.file());
                 if (!claim.unit().isOfMany()) {
                     RawCopy place =
                             claim.reprocess().isPresent() ? copied.single().orElseThrow() : RawCopy.single(folder);
-                    contents.enter(file, place).ifPresent(faster -> {
-                        older.put(file.sha256(), faster);
-                        repeated.put(file.file(), faster.file());
-                    });
+                    contents.enter(file, place)
+                            .filter(faster -> isRepeated.test(faster.file()))
+                            .ifPresent(faster -> {
+                                older.put(file.sha256(), faster);
+                                repeated.put(file.file(), faster.file());
+                            });
                 }
             }
         }

@@ -187,7 +187,7 @@ final class ReplaceFiles {
     }
 
     /** The parts stay where they are: after a restart the file may be sealed with them after all. */
-    private static void stop(LedgerEntry.Builder entry, Failure why) {
+    static void stop(LedgerEntry.Builder entry, Failure why) {
         entry.failed(why).firstRejects(List.of()).supersedes(Optional.empty());
     }
 }

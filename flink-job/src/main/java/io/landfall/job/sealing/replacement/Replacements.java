@@ -31,6 +31,7 @@ public final class Replacements {
     private final Hdfs hdfs;
     private final FileHistory history;
     private final WriteLedger ledger;
+    private final ForeignRows foreignRows;
     private final Map<String, SketchLog> logs = new HashMap<>();
     private final Map<UnitRef, Map<String, List<Candidate>>> entered = new HashMap<>();
 
@@ -38,6 +39,7 @@ public final class Replacements {
         this.hdfs = hdfs;
         this.history = new FileHistory(hdfs);
         this.ledger = ledger;
+        this.foreignRows = new ForeignRows(hdfs);
     }
 
     /** Enters the sketches of a unit's files, and returns whether the unit can be sealed now. */
@@ -49,11 +51,26 @@ public final class Replacements {
             candidates = enter(manifest, contract, results);
             entered.put(unit, candidates);
         }
-        for (String id : candidates.values().stream()
-                .flatMap(List::stream)
-                .map(Candidate::unit)
-                .distinct()
-                .toList()) {
+        if (ForeignRows.sharedKey(contract).isEmpty()) {
+            return areClosed(
+                    unit,
+                    candidates.values().stream()
+                            .flatMap(List::stream)
+                            .map(Candidate::unit)
+                            .distinct()
+                            .toList());
+        }
+        // Any earlier unit may have one of its keys.
+        SketchLog log = log(contract);
+        boolean isNext = areClosed(unit, log.unitsBefore(unit.id()));
+        if (isNext) {
+            log.closeBefore(unit.id());
+        }
+        return isNext;
+    }
+
+    private boolean areClosed(UnitRef unit, List<String> others) throws IOException {
+        for (String id : others) {
             UnitRef earlier = new UnitRef(unit.dataset(), id);
             if (!earlier.equals(unit) && history.isOpen(earlier)) {
                 Optional<List<LedgerEntry>> sealed = hdfs.ledger().entries(earlier);
@@ -82,14 +99,23 @@ public final class Replacements {
         if (own.isEmpty()
                 || unit.dataset().equals(Layout.PROBE)
                 || (!hasDeliveries && contract.arrival().duplicates() != Duplicates.SKIP)) {
+            if (!ForeignRows.sharedKey(contract).isEmpty()) {
+                log(contract).enter(unit.id(), List.of());
+            }
             return Map.of();
         }
-        SketchLog log = logs.get(unit.dataset());
+        return Candidates.of(
+                log(contract).enter(unit.id(), own), own, contract.arrival().deliveries());
+    }
+
+    private SketchLog log(DatasetContract contract) {
+        boolean hasDeliveries = !contract.fileRules().delivery().isEmpty();
+        SketchLog log = logs.get(contract.dataset());
         if (log == null || (hasDeliveries && !log.readsAll())) {
-            log = new SketchLog(hdfs, unit.dataset(), hasDeliveries);
-            logs.put(unit.dataset(), log);
+            log = new SketchLog(hdfs, contract.dataset(), hasDeliveries);
+            logs.put(contract.dataset(), log);
         }
-        return Candidates.of(log.enter(unit.id(), own), own, contract.arrival().deliveries());
+        return log;
     }
 
     /** The places of the files, the oldest first. */
@@ -116,6 +142,7 @@ public final class Replacements {
         for (int place : inOrder(manifest).toArray()) {
             FileRef file = manifest.files().get(place).file();
             List<Candidate> own = candidates.getOrDefault(file.fileId(), List.of());
+            foreignRows.check(entries.get(place), contract, standing);
             if (file.generation() > 1 || !own.isEmpty()) {
                 files.decide(entries.get(place), own);
             }

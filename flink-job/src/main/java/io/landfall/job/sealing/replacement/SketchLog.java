@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The sketches of a dataset's files, in numbered files on HDFS, one for each unit. A number can be taken only once, so all
@@ -29,6 +31,7 @@ final class SketchLog {
     private final boolean readsAll;
     private final Deque<Turn> recent = new ArrayDeque<>();
     private final Map<Content, Sketched> olderDeliveries = new LinkedHashMap<>();
+    private final Set<String> closed = new HashSet<>();
     private int files;
     private long next = -1;
 
@@ -66,6 +69,20 @@ final class SketchLog {
         return earlier;
     }
 
+    /** The units before one that has entered, without those that are known to be closed. */
+    List<String> unitsBefore(String unit) {
+        return recent.stream()
+                .map(Turn::unit)
+                .takeWhile(id -> !id.equals(unit))
+                .filter(id -> !id.isEmpty() && !closed.contains(id))
+                .toList();
+    }
+
+    /** Notes that all units before one are closed. */
+    void closeBefore(String unit) {
+        closed.addAll(unitsBefore(unit));
+    }
+
     private void open() throws IOException {
         long end = 0;
         for (long step = readsAll ? 0 : 1L << Integer.SIZE; step > 0; step /= 2) {
@@ -86,6 +103,7 @@ final class SketchLog {
     private void forgetOldest() {
         while (recent.size() > MAX_UNITS
                 || (!recent.isEmpty() && files - recent.getFirst().files().size() >= MAX_FILES)) {
+            closed.remove(recent.getFirst().unit());
             for (Sketched file : recent.removeFirst().files()) {
                 files--;
                 if (readsAll && !file.sketch().delivery().isEmpty()) {

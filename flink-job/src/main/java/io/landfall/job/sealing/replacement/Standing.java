@@ -12,9 +12,12 @@ import io.landfall.job.landing.history.FileHistory;
 import io.landfall.job.landing.history.Reservations;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Which files count while a unit is being sealed: by the ledger, and by what was decided for the unit's files so far. */
 final class Standing {
@@ -26,6 +29,7 @@ final class Standing {
     private final FileHistory history;
     private final Map<String, LedgerEntry.Builder> own = new HashMap<>();
     private final Map<String, Optional<LedgerEntry>> deciding = new HashMap<>();
+    private @Nullable List<LedgerEntry> inLedger;
 
     Standing(Hdfs hdfs, UnitRef unit) {
         this.hdfs = hdfs;
@@ -59,6 +63,18 @@ final class Standing {
                 .filter(found -> !found.sealedAt().isBefore(kept));
     }
 
+    /** The entries of all files that count. The first call reads the dataset's whole ledger. */
+    List<LedgerEntry> allCounting() throws IOException {
+        if (inLedger == null) {
+            inLedger = hdfs.ledger().counting(unit.dataset());
+        }
+        List<LedgerEntry> all = new ArrayList<>(inLedger);
+        for (String fileId : own.keySet()) {
+            deciding(fileId).filter(entry -> entry.status() == Status.SEALED).ifPresent(all::add);
+        }
+        return all;
+    }
+
     /** The entry by which a content counts. */
     Optional<LedgerEntry> counting(Content content) throws IOException {
         return deciding(content.fileId())
@@ -66,7 +82,7 @@ final class Standing {
                         entry.status() == Status.SEALED && entry.sha256().equals(content.sha256()));
     }
 
-    /** The same, or that of the file that has replaced it since. */
+    /** The same, or that of the file that has replaced it since, unless that one is of another sender. */
     Optional<LedgerEntry> countingInPlaceOf(Content content) throws IOException {
         Content now = content;
         for (int step = 0; step < MAX_CHAIN; step++) {
@@ -79,7 +95,8 @@ final class Standing {
             }
             now = new Content(next.get().file().fileId(), next.get().sha256());
         }
-        return counting(now);
+        Optional<String> sender = deciding(content.fileId()).flatMap(LedgerEntry::sender);
+        return counting(now).filter(entry -> sender.isEmpty() || sender.equals(entry.sender()));
     }
 
     /** Reserves the generation that ends a file, and returns its entry; empty if the file is getting another content or is being withdrawn. */
