@@ -78,7 +78,7 @@ public enum Remedy {
             case "wait.folder", "wait.same-columns" -> List.of(CHOOSE_DATASET);
             case "wait.too-long-to-propose", "wait.other-place" -> List.of(CHOOSE_DATASET, SEND_INSTEAD);
             case "wait.many-proposals" -> List.of(OTHER_PROPOSALS);
-            case "wait.space" -> List.of(FREE_SPACE);
+            case "wait.space", "wait.disk" -> List.of(FREE_SPACE);
             default -> List.of(SEND_INSTEAD);
         };
     }

@@ -3,13 +3,15 @@ package io.landfall.bot.service;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData.ServiceState;
+import java.util.Set;
 
 /** The state of a service in words. */
 public final class ServiceText {
     /** Begins the names of deliveries whose files are missing, such as {@code files:weather:2026-12-31}. */
     public static final String FILES = "files:";
 
-    private static final String SPACE = "space";
+    private static final String PROCESS = "process:";
+    private static final Set<String> SPACES = Set.of("space", "disk");
 
     private ServiceText() {}
 
@@ -19,13 +21,16 @@ public final class ServiceText {
             String[] parts = name.split(":", -1);
             return texts.get("service.files", parts[1], parts[parts.length - 1]);
         }
+        if (name.startsWith(PROCESS)) {
+            return texts.get("service.process", name.substring(PROCESS.length()));
+        }
         String title = texts.name("service", name);
         return title.equals(name) ? texts.get("service.other") : title;
     }
 
     /** A mark and a word. */
     public static String standing(String name, ServiceState state, Texts texts) {
-        String kind = name.startsWith(FILES) ? "files." : name.equals(SPACE) ? "space." : "";
+        String kind = name.startsWith(FILES) ? "files." : SPACES.contains(name) ? "space." : "";
         return texts.get("alarm." + kind + state.name());
     }
 

@@ -23,6 +23,9 @@ public final class Layout {
     /** Folder of the marks of datasets that take all space that their contracts allow. */
     public static final String FULL = "control/full";
 
+    /** The marker in that folder for all datasets, while the disk is nearly full. No dataset has such a name. */
+    public static final String FULL_DISK = "_disk";
+
     /** Folder of notes about targets that rows don't reach now, a text each; it is written anew while that is so. */
     public static final String UNPUBLISHED = "control/unpublished";
 

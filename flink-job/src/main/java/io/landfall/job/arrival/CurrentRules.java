@@ -1,5 +1,6 @@
 package io.landfall.job.arrival;
 
+import io.landfall.contract.layout.Layout;
 import io.landfall.job.config.JobContracts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +36,7 @@ final class CurrentRules implements Supplier<List<FolderRules>> {
             JobContracts.InForce now = contracts.latest();
             if (now.number() != number || !now.full().equals(full)) {
                 rules = now.byDataset().values().stream()
-                        .map(contract -> FolderRules.of(contract, now.full().contains(contract.dataset())))
+                        .map(contract -> FolderRules.of(contract, space(now.full(), contract.dataset())))
                         .toList();
                 full = now.full();
                 number = now.number();
@@ -47,5 +48,12 @@ final class CurrentRules implements Supplier<List<FolderRules>> {
             LOG.warn("can't look for new contracts, the last ones count: {}", e.toString());
         }
         return rules;
+    }
+
+    private static FolderRules.Space space(Set<String> markers, String dataset) {
+        if (markers.contains(Layout.FULL_DISK)) {
+            return FolderRules.Space.DISK_FULL;
+        }
+        return markers.contains(dataset) ? FolderRules.Space.DATASET_FULL : FolderRules.Space.ENOUGH;
     }
 }

@@ -26,6 +26,7 @@ final class FileCompleteness {
     private static final Duration UNREADABLE_UNTOLD = Duration.ofMinutes(1);
     private static final int MOST_COUNTED = 15;
     private static final Message NO_SPACE = Message.of("wait.space");
+    private static final Message DISK_FULL = Message.of("wait.disk");
 
     private final InboxScan scan;
     private final FolderRules rules;
@@ -87,8 +88,8 @@ final class FileCompleteness {
         if ((standing && !scan.isSettled(file.known())) || !memory.hasRoom()) {
             return;
         }
-        if (standing && rules.isFull()) {
-            waits(file, NO_SPACE);
+        if (standing && rules.space() != FolderRules.Space.ENOUGH) {
+            waits(file, rules.space() == FolderRules.Space.DISK_FULL ? DISK_FULL : NO_SPACE);
             return;
         }
         AttachedFiles attached = attached(file.entry().name());

@@ -21,7 +21,7 @@ public final class FolderRules {
     private final ArrivalRules arrival;
     private final Shape shape;
     private final Senders senders;
-    private final boolean full;
+    private final Space space;
     private final boolean alone;
     private final List<Glob> include;
     private final List<Glob> exclude;
@@ -38,6 +38,14 @@ public final class FolderRules {
         static final Shape PLAIN = new Shape(FileFormat.CSV, "UTF-8", Optional.empty());
 
         static final Shape WORKBOOK = new Shape(FileFormat.XLSX, "UTF-8", Optional.empty());
+    }
+
+    /** Whether new files must wait for space. */
+    enum Space {
+        ENOUGH,
+        /** The dataset takes all that its contract allows. */
+        DATASET_FULL,
+        DISK_FULL
     }
 
     /** The role of a file in a dataset's folder. */
@@ -58,7 +66,7 @@ public final class FolderRules {
      * Rules of one dataset.
      *
      * @param contract SHA-256 of the contract that they are from
-     * @param full whether new files must wait, since the dataset takes all space that its contract allows
+     * @param space whether there is room for new files
      * @param alone whether each file is processed alone, since SQL goes over it
      */
     FolderRules(
@@ -67,20 +75,20 @@ public final class FolderRules {
             ArrivalRules arrival,
             Senders senders,
             Shape shape,
-            boolean full,
+            Space space,
             boolean alone) {
         this.dataset = dataset;
         this.contract = contract;
         this.arrival = arrival;
         this.shape = shape;
         this.senders = senders;
-        this.full = full;
+        this.space = space;
         this.alone = alone;
         this.include = arrival.include().stream().map(Glob::of).toList();
         this.exclude = arrival.exclude().stream().map(Glob::of).toList();
     }
 
-    static FolderRules of(DatasetContract contract, boolean full) {
+    static FolderRules of(DatasetContract contract, Space space) {
         CsvDialect csv = contract.csv();
         return new FolderRules(
                 contract.dataset(),
@@ -88,7 +96,7 @@ public final class FolderRules {
                 contract.arrival(),
                 contract.senders(),
                 new Shape(contract.format(), csv.charset(), csv.trailer()),
-                full,
+                space,
                 contract.sql().isPresent());
     }
 
@@ -104,9 +112,8 @@ public final class FolderRules {
         return arrival;
     }
 
-    /** Whether new files must wait for space. */
-    boolean isFull() {
-        return full;
+    Space space() {
+        return space;
     }
 
     /** The form of a data file. */

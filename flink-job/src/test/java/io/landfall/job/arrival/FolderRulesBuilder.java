@@ -50,7 +50,7 @@ record FolderRulesBuilder(String dataset, ArrivalRules arrival, Shape shape) {
     }
 
     FolderRules folder() {
-        return new FolderRules(dataset, "c0ffee", arrival, Senders.NONE, shape, false, false);
+        return new FolderRules(dataset, "c0ffee", arrival, Senders.NONE, shape, FolderRules.Space.ENOUGH, false);
     }
 
     private FolderRulesBuilder with(ArrivalRules other) {

@@ -89,6 +89,7 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
         this.known = new ServiceStates(bootstrapServers);
         this.groups = new ConsumerGroups(bootstrapServers);
         checks.put(HDFS, new HdfsMode(hdfs));
+        checks.put("disk", new DiskSpace(hdfs));
         checks.put(SPACE, new DatasetSpace(hdfs));
         checks.put(PUBLISH, new ServiceNotes(hdfs, Layout.UNPUBLISHED, Message.of("service.publish.running")));
         checks.put(COLLECT, new ServiceNotes(hdfs, Layout.UNCOLLECTED, Message.of("service.collect.running")));

@@ -5,6 +5,7 @@ import io.landfall.job.arrival.FileNameCodec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -149,7 +150,7 @@ public final class InboxReader implements Inputs {
     private boolean answers() {
         try (var entries = Files.newDirectoryStream(inbox)) {
             return entries.iterator().hasNext();
-        } catch (IOException e) {
+        } catch (IOException | DirectoryIteratorException e) {
             return false; // waits: the arrival stage reports the state of the mount
         }
     }
