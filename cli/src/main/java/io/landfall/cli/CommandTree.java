@@ -20,6 +20,8 @@ import io.landfall.cli.data.SqlCommand;
 import io.landfall.cli.job.JobCommand;
 import io.landfall.cli.operation.BackupCommand;
 import io.landfall.cli.operation.DeploymentsCommand;
+import io.landfall.cli.operation.DoctorCommand;
+import io.landfall.cli.operation.InstallCommand;
 import io.landfall.cli.operation.RedeployCommand;
 import io.landfall.cli.operation.RestoreCommand;
 import io.landfall.cli.operation.RestoreLocallyCommand;
@@ -27,6 +29,7 @@ import io.landfall.cli.start.CleanCommand;
 import io.landfall.cli.start.DemoCommand;
 import io.landfall.cli.start.DownCommand;
 import io.landfall.cli.start.LogsCommand;
+import io.landfall.cli.start.ServeCommand;
 import io.landfall.cli.start.StatusCommand;
 import io.landfall.cli.start.UpCommand;
 import io.landfall.contract.command.Verb;
@@ -131,6 +134,9 @@ public final class CommandTree {
         return switch (word) {
             case DEMO -> new DemoCommand(local());
             case UP -> new UpCommand(local());
+            case SERVE -> new ServeCommand(local());
+            case INSTALL -> new InstallCommand(local());
+            case DOCTOR -> new DoctorCommand(local());
             case DOWN -> new DownCommand(local());
             case LOGS -> new LogsCommand(local());
             case CLEAN -> new CleanCommand(local());

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 public enum Word {
     DEMO(Group.START, Needs.LOCAL_RUN, "Start everything and process the samples, or run an example"),
     UP(Group.START, Needs.LOCAL_RUN, "Start every process that does not run, and the streaming job"),
+    SERVE(Group.START, Needs.LOCAL_RUN, "Run everything in the foreground, and restart what dies"),
     DOWN(Group.START, Needs.LOCAL_RUN, "Stop the job with a savepoint and end every process; the data stay"),
     STATUS(Group.START, Needs.INSTALLATION, "Show processes, the job, each file by stage, and the reports"),
     LOGS(Group.START, Needs.LOCAL_RUN, "Print the log of a process, or of all"),
@@ -28,6 +29,8 @@ public enum Word {
     ACCEPT(Group.CONTRACTS, Needs.INSTALLATION, "Take the contracts that are proposed for new files"),
     CONTRACTS(Group.CONTRACTS, Needs.INSTALLATION, "List contracts in force and proposed ones, or print one"),
     REPORT(Group.REPORTS, Needs.LIBRARIES, "Make a report; check, preview and compare forms and documents"),
+    INSTALL(Group.OPERATION, Needs.LOCAL_RUN, "Write a unit by which systemd starts Landfall at boot"),
+    DOCTOR(Group.OPERATION, Needs.LOCAL_RUN, "Check what this installation needs, and show what to mend"),
     BACKUP(Group.OPERATION, Needs.INSTALLATION, "Copy everything that is kept into a folder"),
     RESTORE(Group.OPERATION, Needs.INSTALLATION, "Start with the data of a backup"),
     CLEAN(Group.OPERATION, Needs.LOCAL_RUN, "Remove all data of the local run"),

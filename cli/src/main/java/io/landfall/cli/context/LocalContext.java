@@ -72,13 +72,9 @@ public record LocalContext(Home home, Map<String, String> environment, Terminal 
         Environment settings = Environment.read(home, environment);
         Map<String, String> variables = new TreeMap<>(environment);
         List.of(Setting.HDFS, Setting.LANGUAGE).forEach(each -> variables.put(each.variable(), settings.text(each)));
-        List.of(Setting.REPORTS, Setting.DATASETS)
+        List.of(Setting.REPORTS, Setting.DATASETS, Setting.OUTBOX)
                 .forEach(each ->
                         variables.put(each.variable(), settings.path(each).toString()));
-        String outbox = Setting.OUTBOX.variable();
-        variables.put(
-                outbox,
-                settings.path(outbox, settings.text(Setting.VAR) + "/outbox").toString());
         return variables;
     }
 

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         name = "clean",
         description = {
             "Removes all data of the local run: HDFS, Kafka, databases, schemas, bot, chat, logs, inbox and outbox below var/.",
-            "Folders that LANDFALL_INBOX and LANDFALL_OUTBOX name elsewhere are never touched."
+            "Folders that LANDFALL_INBOX and LANDFALL_OUTBOX name elsewhere are never touched, nor is the cloud folder."
         })
 public final class CleanCommand implements Callable<Integer> {
     private static final List<String> FOLDERS = List.of(
@@ -67,13 +67,14 @@ public final class CleanCommand implements Callable<Integer> {
                 () -> CommandLock.holding(system.settings().var("chaos"), "clean", () -> clean(system)));
     }
 
-    private int clean(LandfallSystem system) throws IOException {
+    private int clean(LandfallSystem system) throws IOException, InterruptedException {
         Path var = system.settings().var();
         refuseWhileRunning(system);
         if (!yes && !confirmed(var)) {
             context.terminal().say("nothing was removed");
             return Refusal.BROKEN;
         }
+        system.settings().cloud().removeLocalFiles();
         for (String folder : FOLDERS) {
             FolderTree.remove(system.settings().var(folder));
         }

@@ -21,7 +21,10 @@ import picocli.CommandLine.Parameters;
 public final class DownCommand implements Callable<Integer> {
     private final LocalContext context;
 
-    @Parameters(arity = "0..*", paramLabel = "process", description = "Only these processes; the job goes on.")
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "process",
+            description = "Only these processes, until up starts them; the job goes on.")
     private List<String> processes = new ArrayList<>();
 
     public DownCommand(LocalContext context) {

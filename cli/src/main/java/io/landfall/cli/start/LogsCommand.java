@@ -26,11 +26,7 @@ import picocli.CommandLine.Parameters;
 public final class LogsCommand implements Callable<Integer> {
     private final LocalContext context;
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "process",
-            description =
-                    "kafka, namenode, datanode, jobmanager, taskmanager, deployer, report, chat or bot; all if left out.")
+    @Parameters(arity = "0..1", paramLabel = "process", description = "As ./landfall status names it; all if left out.")
     private @Nullable String process;
 
     @Option(
@@ -83,11 +79,11 @@ public final class LogsCommand implements Callable<Integer> {
     /** Prints the whole lines behind a position; returns where the next one starts. */
     private long printFrom(Path log, Map.Entry<String, Long> from, boolean withName) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
-            long start = file.length() < from.getValue() ? 0 : from.getValue();
-            byte[] bytes = new byte[(int) Math.min(file.length() - start, 1024 * 1024)];
+            long length = file.length();
+            long start = length < from.getValue() ? 0 : from.getValue();
+            byte[] bytes = new byte[(int) Math.min(length - start, 1024 * 1024)];
             file.seek(start);
-            file.readFully(bytes);
-            int end = bytes.length;
+            int end = Math.max(0, file.read(bytes));
             while (end > 0 && bytes[end - 1] != '\n') {
                 end--;
             }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         name = "up",
         description = {
             "Starts every process that does not run, and the streaming job.",
-            "Processes keep running when the terminal is closed. When one of them can't start, all that this call"
+            "Processes keep running when the terminal is closed, and a supervisor restarts those that die. When one of them can't start, all that this call"
                     + " started is ended again. After ./landfall down the job goes on from where it was."
         })
 public final class UpCommand implements Callable<Integer> {

@@ -122,7 +122,7 @@ public final class SwarmInstallation implements Installation {
     }
 
     @Override
-    public List<String> folderProblems() {
+    public List<String> machineProblems() {
         return List.of();
     }
 

@@ -172,6 +172,20 @@ public enum Setting {
 
     /** Data of the local run. */
     VAR(Kind.PATH, "var", "Local run: folder for all data, logs and process ids."),
+    /** Cloud folder. */
+    REMOTE(
+            Kind.TEXT,
+            "",
+            "Local run: a folder of rclone that Landfall mounts itself, such as yandex:landfall. Unless they are set, inbox and"
+                    + " outbox are then in it, and the settle time is 30s."),
+    /** Options of rclone. */
+    REMOTE_OPTIONS(
+            Kind.TEXT, "", "Local run: further options of rclone, separated by spaces, such as --yandex-hard-delete."),
+    /** Daily backup. */
+    BACKUP(
+            Kind.TEXT,
+            "",
+            "Local run: a folder that gets a backup each night; the last seven remain. None is made if it is empty."),
     /** Logs. */
     LOG_LEVEL(Kind.TEXT, "info", "Local run: how much every process logs: error, warn, info or debug."),
     /** Metrics. */

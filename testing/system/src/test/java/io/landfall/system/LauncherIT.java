@@ -42,6 +42,7 @@ class LauncherIT {
                     .contains("ended");
             assertThat(cluster.command("down", "publish").out()).contains("does not run");
             assertThat(cluster.command("down", "publsh").err()).contains("did you mean publish?");
+            cluster.kill("supervisor");
             cluster.kill("taskmanager");
             assertThat(stateOf(cluster, "taskmanager")).isEqualTo(ProcessStatus.State.DIED);
             assertThat(cluster.command("status").exitCode()).isEqualTo(1);

@@ -18,6 +18,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -166,6 +167,13 @@ public final class Backup {
         } catch (UnsupportedOperationException | IOException e) {
             return false;
         }
+    }
+
+    /** The time of the newest complete backup in a folder. */
+    public static Optional<Instant> newest(Path folder) throws IOException {
+        return complete(folder).stream()
+                .map(backup -> NAME.parse(backup.getFileName().toString(), Instant::from))
+                .max(Comparator.naturalOrder());
     }
 
     /** The backups of a folder, the oldest first. */

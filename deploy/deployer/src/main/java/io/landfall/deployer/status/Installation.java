@@ -35,8 +35,8 @@ public interface Installation {
     /** The inbox, if it can be read here. */
     Optional<Path> inbox();
 
-    /** What is wrong with the folders that can be checked here, one line each. */
-    List<String> folderProblems();
+    /** What is wrong with the folders, the disk and the supervision of this machine, one line each. */
+    List<String> machineProblems() throws IOException;
 
     /** Documents in the outbox, if it can be read here. */
     List<ReportFile> reports() throws IOException;

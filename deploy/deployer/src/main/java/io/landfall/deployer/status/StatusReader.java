@@ -57,7 +57,7 @@ public final class StatusReader {
         List<FileStatus> files = hdfs ? files(entries) : List.of();
         List<PausedDataset> paused = hdfs ? paused() : List.of();
         List<ProposedDataset> proposed = hdfs ? proposed() : List.of();
-        problems.addAll(installation.folderProblems());
+        problems.addAll(installation.machineProblems());
         if (kafka && job.state().equals("RUNNING")) {
             inboxProblem().ifPresent(problems::add);
         }
@@ -165,7 +165,8 @@ public final class StatusReader {
     }
 
     private List<FileStatus> files(List<LedgerEntry> entries) throws InterruptedException {
-        InboxFiles inbox = new InboxFiles(this::isInInbox);
+        Optional<Path> folder = installation.inbox();
+        InboxFiles inbox = new InboxFiles(path -> isInInbox(folder, path));
         if (kafka) {
             try (EventReader events =
                     new EventReader(installation.connections().kafka(), List.of(EventType.FILE_ARRIVED))) {
@@ -183,8 +184,7 @@ public final class StatusReader {
     }
 
     /** Whether a file may be there; true where that can't be checked. */
-    private boolean isInInbox(String path) {
-        Optional<Path> inbox = installation.inbox();
+    private static boolean isInInbox(Optional<Path> inbox, String path) {
         if (inbox.isEmpty() || path.indexOf('\uFFFD') >= 0) {
             return true;
         }

@@ -19,17 +19,17 @@ public final class LogTail {
         return all.subList(Math.max(0, all.size() - lines), all.size());
     }
 
-    /** Lines from a position on, at most the last 256 KB of the file; none if there is no such file. */
+    /** Lines from a position on, or all after a rotation; at most the last 256 KB of the file; none if there is no such file. */
     public static List<String> since(Path log, long position) throws IOException {
         if (!Files.exists(log)) {
             return List.of();
         }
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
-            long start = Math.max(0, Math.max(file.length() - WINDOW, Math.min(position, file.length())));
+            long start = Math.max(0, Math.max(file.length() - WINDOW, position > file.length() ? 0 : position));
             file.seek(start);
-            byte[] bytes = new byte[(int) Math.min(file.length() - start, WINDOW)];
-            file.readFully(bytes);
-            return new String(bytes, StandardCharsets.UTF_8).lines().toList();
+            byte[] bytes = new byte[WINDOW];
+            int length = Math.max(0, file.read(bytes));
+            return new String(bytes, 0, length, StandardCharsets.UTF_8).lines().toList();
         }
     }
 

@@ -25,6 +25,9 @@ import java.util.TreeSet;
  * @param preparation what is done before
  * @param readiness how to know that it does its work
  * @param patience how long it may take to become ready
+ * @param probe how to know that it still answers
+ * @param restarts names of the processes that must start anew when it does
+ * @param program its whole command if it is not written in Java; otherwise empty
  */
 public record ProcessSpec(
         String name,
@@ -39,7 +42,10 @@ public record ProcessSpec(
         Set<String> after,
         Preparation preparation,
         Readiness readiness,
-        Duration patience) {
+        Duration patience,
+        Probe probe,
+        Set<String> restarts,
+        List<String> program) {
 
     /** Copies the collections. */
     public ProcessSpec {
@@ -49,6 +55,8 @@ public record ProcessSpec(
         environment = Map.copyOf(environment);
         ports = List.copyOf(ports);
         after = Set.copyOf(after);
+        restarts = Set.copyOf(restarts);
+        program = List.copyOf(program);
     }
 
     /** Its folder for temporary files, which is empty at each start. */
@@ -81,7 +89,7 @@ public record ProcessSpec(
 
     /** The command that starts it. */
     public List<String> command(String java) {
-        return command(java, mainClass, arguments);
+        return program.isEmpty() ? command(java, mainClass, arguments) : program;
     }
 
     /** A declaration in the making; reads as one sentence a line. */
@@ -99,6 +107,9 @@ public record ProcessSpec(
         private Preparation preparation = Preparation.NONE;
         private Readiness readiness = Readiness.STARTED;
         private Duration patience = Duration.ofSeconds(60);
+        private Probe probe = Probe.NONE;
+        private Set<String> restarts = Set.of();
+        private List<String> program = List.of();
 
         private Declaration(String name, String title) {
             this.name = name;
@@ -172,6 +183,24 @@ public record ProcessSpec(
             return this;
         }
 
+        /** How to know that it still answers. */
+        public Declaration probe(Probe check) {
+            probe = check;
+            return this;
+        }
+
+        /** Which process must start anew when this one does. */
+        public Declaration restarts(String other) {
+            restarts = Set.of(other);
+            return this;
+        }
+
+        /** What runs instead of a main class. */
+        public Declaration program(List<String> command) {
+            program = command;
+            return this;
+        }
+
         /** The finished declaration. */
         public ProcessSpec build() {
             return new ProcessSpec(
@@ -187,7 +216,10 @@ public record ProcessSpec(
                     after,
                     preparation,
                     readiness,
-                    patience);
+                    patience,
+                    probe,
+                    restarts,
+                    program);
         }
     }
 }

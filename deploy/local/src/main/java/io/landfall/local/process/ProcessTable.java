@@ -3,9 +3,12 @@ package io.landfall.local.process;
 import io.landfall.deployer.flink.StartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,9 +22,11 @@ import org.slf4j.LoggerFactory;
 /**
  * The processes that were started on this machine, remembered in one small file each ({@code <name>.pid}), so that any
  * later command finds them again. Started processes belong to no terminal and outlive the command that started them.
+ *
+ * <p>The files also say what should run: only {@link #stop} removes them. {@code <name>.starting} exists until a process is ready.
  */
 public final class ProcessTable {
-    private static final long LOG_KEPT_BYTES = 16L * 1024 * 1024;
+
     private static final int TAIL_LINES = 15;
     private static final Duration TO_END = Duration.ofSeconds(10);
     private static final Path SETSID = Path.of("/usr/bin/setsid");
@@ -58,9 +63,76 @@ public final class ProcessTable {
         return recorded(name).filter(process -> !process.isAlive()).isPresent();
     }
 
+    /** Those of these processes that do not run. */
+    public List<ProcessSpec> notRunning(List<ProcessSpec> processes) throws IOException {
+        List<ProcessSpec> missing = new ArrayList<>();
+        for (ProcessSpec spec : processes) {
+            if (find(spec.name()).isEmpty()) {
+                missing.add(spec);
+            }
+        }
+        return missing;
+    }
+
+    /** Notes that a process should run, so that the supervisor starts it. */
+    public void expect(String name) throws IOException {
+        Files.createDirectories(folder);
+        Files.write(starting(name), new byte[0]);
+    }
+
+    /** Whether a process should run: it was started or asked for, and not stopped since. */
+    public boolean isExpected(String name) {
+        return Files.exists(starting(name)) || Files.exists(file(name));
+    }
+
+    /** Whether a process runs, and has been ready since it started. */
+    public boolean isReady(String name) throws IOException {
+        return find(name).isPresent() && !Files.exists(starting(name));
+    }
+
+    /** Prepares and starts a process, unless it runs or is not expected. Returns it if this call started it. */
+    public Optional<RunningProcess> startIfMissing(ProcessSpec spec)
+            throws IOException, InterruptedException, StartException {
+        ProcessLock lock = lock(spec.name());
+        try (lock) {
+            if (!isExpected(spec.name()) || find(spec.name()).isPresent()) {
+                return Optional.empty();
+            }
+            for (String other : spec.restarts()) {
+                Optional<RunningProcess> running = find(other);
+                if (running.isPresent()) {
+                    killForRestart(running.get());
+                }
+            }
+            try {
+                spec.preparation().prepare();
+            } catch (IOException e) {
+                throw new StartException(
+                        "%s can't be prepared: %s%n  log: %s".formatted(spec.name(), e.getMessage(), log(spec.name())),
+                        e);
+            }
+            return Optional.of(start(spec));
+        }
+    }
+
+    /** Ends a process and its descendants at once. It counts as {@link #died}. */
+    public void killForRestart(RunningProcess process) throws IOException, InterruptedException {
+        stop(process, Duration.ZERO);
+    }
+
+    /** Whether a process is missing, after any command that starts or stops it has finished. */
+    public boolean isMissing(String name) throws IOException, InterruptedException {
+        ProcessLock lock = lock(name);
+        try (lock) {
+            return isExpected(name) && find(name).isEmpty();
+        }
+    }
+
     /** Starts a process and remembers it. Its output is appended to its log. */
     public RunningProcess start(ProcessSpec spec) throws IOException, StartException {
-        rotate(spec.name());
+        // Early, so that the lines of its start are not moved away before they are read.
+        LogRotation.rotate(log(spec.name()), LogRotation.MAX_BYTES / 2);
+        expect(spec.name());
         removeTemporaryFiles(spec);
         Path log = log(spec.name());
         long logStart = Files.exists(log) ? Files.size(log) : 0;
@@ -70,11 +142,38 @@ public final class ProcessTable {
             throw new StartException(spec.name() + " ended at once; see " + log);
         }
         RunningProcess running = new RunningProcess(spec.name(), process.pid(), mark.getAsLong(), log, logStart);
-        Path file = file(spec.name());
-        Path temporary = folder.resolve(spec.name() + ".pid.tmp");
-        Files.writeString(temporary, running.pid() + " " + running.startMark() + " " + logStart + "\n");
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        try {
+            remember(running);
+        } catch (IOException e) {
+            process.destroyForcibly(); // no command could find it
+            throw e;
+        }
         return running;
+    }
+
+    /** Enters the calling process under a name. */
+    public void enterThisProcess(String name) throws IOException {
+        long pid = ProcessHandle.current().pid();
+        remember(new RunningProcess(name, pid, RunningProcess.startMark(pid).orElseThrow(), log(name), 0));
+        Files.deleteIfExists(starting(name));
+    }
+
+    /** Forgets a process without ending it. */
+    public void forget(String name) throws IOException {
+        Files.deleteIfExists(file(name));
+        Files.deleteIfExists(starting(name));
+    }
+
+    /** Forced to the disk, since an empty file after a power failure would prevent the next start. */
+    private void remember(RunningProcess process) throws IOException {
+        Path temporary = folder.resolve(process.name() + ".pid.tmp");
+        Files.deleteIfExists(temporary);
+        Files.writeString(
+                temporary,
+                process.pid() + " " + process.startMark() + " " + process.logStart() + "\n",
+                StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.DSYNC);
+        Files.move(temporary, file(process.name()), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Removes the temporary files of a process that does not run; one that was killed leaves its native libraries there. */
@@ -104,13 +203,19 @@ public final class ProcessTable {
         }
     }
 
+    /** Runs a tool from a process's jars, and returns its output. It fails with its last line. */
+    public List<String> outputOf(ProcessSpec spec, String mainClass, List<String> arguments, Duration timeout)
+            throws IOException, InterruptedException {
+        return Program.run(spec.command(java, mainClass, arguments), spec.environment(), timeout);
+    }
+
     /** Waits until a process is ready; fails as soon as it ends, or when its time is over. */
     public void awaitReady(ProcessSpec spec, RunningProcess process) throws StartException, InterruptedException {
         long deadline = System.nanoTime() + spec.patience().toNanos();
         String missing = "";
         while (process.isAlive()) {
             try {
-                spec.readiness().check(process);
+                checkReady(spec, process);
                 return;
             } catch (IOException e) {
                 missing = e.getMessage() == null ? e.toString() : e.getMessage();
@@ -123,6 +228,18 @@ public final class ProcessTable {
         }
         throw new StartException("%s ended by itself: %s%n  log: %s"
                 .formatted(spec.name(), LogTail.lastMessage(output(process)), process.log()));
+    }
+
+    /**
+     * Asks once whether a process is ready, and notes it.
+     *
+     * @throws IOException with what is missing
+     */
+    public void checkReady(ProcessSpec spec, RunningProcess process) throws IOException, InterruptedException {
+        spec.readiness().check(process);
+        if (process.isAlive()) {
+            Files.deleteIfExists(starting(spec.name()));
+        }
     }
 
     private static String tail(RunningProcess process) {
@@ -144,10 +261,16 @@ public final class ProcessTable {
      * that it started runs either, so that its ports are free and its folders can be removed.
      */
     public boolean stop(String name, Duration patience) throws IOException, InterruptedException {
-        Optional<RunningProcess> process = find(name);
-        boolean graceful = process.isEmpty() || stop(process.get(), patience);
-        Files.deleteIfExists(file(name));
-        return graceful;
+        if (!isExpected(name)) {
+            return true;
+        }
+        ProcessLock lock = lock(name);
+        try (lock) {
+            Optional<RunningProcess> process = find(name);
+            boolean graceful = process.isEmpty() || stop(process.get(), patience);
+            forget(name);
+            return graceful;
+        }
     }
 
     /** Stops a process whose data are not needed any more, without giving it time. Returns whether it ran. */
@@ -199,10 +322,15 @@ public final class ProcessTable {
 
     private Optional<RunningProcess> recorded(String name) throws IOException {
         Path file = file(name);
-        if (!Files.exists(file)) {
-            return Optional.empty();
+        String[] fields;
+        try {
+            fields = Files.readString(file).strip().split(" ", -1);
+        } catch (FileSystemException e) {
+            if (e instanceof NoSuchFileException || !Files.exists(file)) {
+                return Optional.empty();
+            }
+            throw e;
         }
-        String[] fields = Files.readString(file).strip().split(" ", -1);
         if (fields.length != 3 || !Arrays.stream(fields).allMatch(field -> field.matches("\\d{1,18}"))) {
             throw new IOException(file + " is not a process file; remove it when no such process runs");
         }
@@ -210,11 +338,12 @@ public final class ProcessTable {
                 name, Long.parseLong(fields[0]), Long.parseLong(fields[1]), log(name), Long.parseLong(fields[2])));
     }
 
-    private void rotate(String name) throws IOException {
-        Path log = log(name);
-        if (Files.exists(log) && Files.size(log) > LOG_KEPT_BYTES) {
-            Files.move(log, logs.resolve(name + ".log.1"), StandardCopyOption.REPLACE_EXISTING);
-        }
+    private ProcessLock lock(String name) throws IOException, InterruptedException {
+        return ProcessLock.take(folder.resolve(name + ".lock"));
+    }
+
+    private Path starting(String name) {
+        return folder.resolve(name + ".starting");
     }
 
     private Path file(String name) {

@@ -1,6 +1,8 @@
 package io.landfall.local.process;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * A process that was started, known by its id and the mark of its start, so that another process that got the same id
@@ -36,13 +39,44 @@ public record RunningProcess(String name, long pid, long startMark, Path log, lo
                     .orElse(OptionalLong.empty());
         }
         try {
-            String line = Files.readString(stat);
-            List<String> fields =
-                    List.of(line.substring(line.lastIndexOf(')') + 2).split(" "));
+            List<String> fields = fields(stat);
             boolean dead = fields.get(STATE).equals("Z") || fields.get(STATE).equals("X");
             return dead ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(fields.get(START_TIME)));
         } catch (IOException e) {
             return OptionalLong.empty();
+        }
+    }
+
+    private static List<String> fields(Path stat) throws IOException {
+        String line = Files.readString(stat, StandardCharsets.ISO_8859_1);
+        return List.of(line.substring(line.lastIndexOf(')') + 2).split(" "));
+    }
+
+    private static boolean hasState(Path task, String states) {
+        try {
+            return states.contains(fields(task.resolve("stat")).get(STATE));
+        } catch (IOException e) {
+            return false; // it has ended
+        }
+    }
+
+    /** Whether a signal such as SIGSTOP keeps it from running. */
+    public boolean isFrozen() {
+        return hasState(Path.of("/proc", Long.toString(pid)), "T");
+    }
+
+    /** Whether one of its threads, or of its descendants, computes or waits for a processor or a disk. True if that is unknown. */
+    public boolean isBusy() {
+        return !Files.isDirectory(Path.of("/proc/self"))
+                || hasBusyThread()
+                || descendants().stream().anyMatch(RunningProcess::hasBusyThread);
+    }
+
+    private boolean hasBusyThread() {
+        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+            return threads.anyMatch(thread -> hasState(thread, "RD"));
+        } catch (IOException | UncheckedIOException e) {
+            return false; // it has ended
         }
     }
 

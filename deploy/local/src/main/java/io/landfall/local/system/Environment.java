@@ -1,6 +1,7 @@
 package io.landfall.local.system;
 
 import io.landfall.contract.settings.Setting;
+import io.landfall.local.mount.CloudMount;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -28,7 +29,20 @@ public record Environment(Home home, Map<String, String> variables) {
     }
 
     public Path path(Setting setting) {
-        return path(setting.variable(), setting.defaultValue());
+        return path(setting.variable(), derivedDefaults().getOrDefault(setting, setting.defaultValue()));
+    }
+
+    /** Defaults that follow from other settings. */
+    Map<Setting, String> derivedDefaults() {
+        boolean cloud = !text(Setting.REMOTE).isEmpty();
+        String parent = text(Setting.VAR) + (cloud ? "/" + CloudMount.LINK : "");
+        return Map.of(
+                Setting.INBOX,
+                parent + "/inbox",
+                Setting.OUTBOX,
+                parent + "/outbox",
+                Setting.SETTLE,
+                cloud ? CloudMount.SETTLE : Setting.SETTLE.defaultValue());
     }
 
     /** A relative path starts at the root of the tree. */

@@ -5,10 +5,12 @@ import io.landfall.deployer.Connections;
 import io.landfall.deployer.flink.JobControl;
 import io.landfall.local.flink.FlinkCluster;
 import io.landfall.local.process.FreePorts;
+import io.landfall.local.process.Probe;
 import io.landfall.local.process.ProcessSpec;
 import io.landfall.local.process.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.UUID;
 
 /** Declares the processes that run the streaming job. */
@@ -46,6 +48,7 @@ final class JobProcesses {
                     cluster.writeConfiguration(defaults.folder("jobmanager"));
                     defaults.hdfsStorage().writeClientConfiguration(defaults.folder("jobmanager"));
                 })
+                .probe(Probe.http(settings.port(Setting.PORT_FLINK)))
                 .readyWhen(process -> connections.flink().jobs(), ProcessDefaults.START_TIMEOUT);
     }
 
@@ -53,6 +56,8 @@ final class JobProcesses {
     ProcessSpec.Declaration taskManager() {
         FlinkCluster cluster = flinkCluster();
         String resourceId = "taskmanager-" + UUID.randomUUID();
+        // For a command that waits for a start by the supervisor.
+        Path startedAs = defaults.folder("taskmanager").resolve("resource-id");
         return metrics.flink(defaults.process("taskmanager", "Flink TaskManager"), Setting.PORT_TASKMANAGER_METRICS)
                 .jars(settings.home().lib("flink"))
                 .main(FlinkCluster.TASK_MANAGER, "--configDir", ".")
@@ -65,9 +70,12 @@ final class JobProcesses {
                 .listens(settings.port(Setting.PORT_TASKMANAGER_RPC), settings.port(Setting.PORT_TASKMANAGER_DATA))
                 .prepare(() -> {
                     afterAnAccident(cluster).writeConfiguration(defaults.folder("taskmanager"));
+                    Files.writeString(startedAs, resourceId);
                     defaults.hdfsStorage().writeClientConfiguration(defaults.folder("taskmanager"));
                 })
-                .readyWhen(process -> connections.flink().checkTaskManager(resourceId), ProcessDefaults.START_TIMEOUT);
+                .readyWhen(
+                        process -> connections.flink().checkTaskManager(Files.readString(startedAs)),
+                        ProcessDefaults.START_TIMEOUT);
     }
 
     /**

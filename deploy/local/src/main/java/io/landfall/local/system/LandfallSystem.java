@@ -14,14 +14,14 @@ import java.util.function.Consumer;
 
 /** Landfall on one machine: its processes, and the clients that reach them. {@link StartOrder} lists the processes. */
 public final class LandfallSystem {
-    /** Name of the local chat's process, which only runs without a token of a real bot. */
-    public static final String CHAT = "chat";
+    /** Name of the process that restarts the others. */
+    public static final String SUPERVISOR = "supervisor";
 
     /** Name of the deployer's process, which starts the job whenever there is none. */
     public static final String DEPLOYER = "deployer";
 
-    /** Name of the process with PostgreSQL, unless there is another one or none. */
-    public static final String DATABASE = "database";
+    /** Name of rclone's process, which only runs with a remote. */
+    public static final String MOUNT = "mount";
 
     private final LocalSettings settings;
     private final ProcessTable table;
@@ -50,6 +50,19 @@ public final class LandfallSystem {
     /** Every process that there can be. */
     public List<ProcessSpec> everyProcess() {
         return order.all();
+    }
+
+    /** Those that these settings have no use for. */
+    List<ProcessSpec> leftOut() {
+        return order.leftOut();
+    }
+
+    /** The declaration of one process. */
+    public ProcessSpec process(String name) {
+        return everyProcess().stream()
+                .filter(spec -> spec.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The processes that run. */

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -31,6 +32,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Starts what does not run, each process as soon as those that it needs are ready, and the streaming job at the end. When
@@ -45,7 +47,7 @@ public final class Launcher {
 
     private final LandfallSystem system;
     private final Terminal terminal;
-    private final Queue<RunningProcess> started = new ConcurrentLinkedQueue<>();
+    private final Queue<String> started = new ConcurrentLinkedQueue<>();
     private volatile boolean interrupted;
 
     /** A launcher that reports to a terminal. */
@@ -55,7 +57,7 @@ public final class Launcher {
     }
 
     /**
-     * Brings the whole system up; returns when every process is ready and the job runs.
+     * Brings the whole system up; returns when every process is ready, the job runs, and a supervisor watches them.
      * @throws Refusal if anything is wrong, with nothing left half started
      */
     public void up() throws IOException, InterruptedException {
@@ -68,17 +70,37 @@ public final class Launcher {
      */
     public void up(WhenJobRuns then) throws IOException, InterruptedException {
         new Preflight(system.settings(), terminal::complain).checkFolders();
+        forgetUnwanted();
         boolean hasJobManager = system.table().find("jobmanager").isPresent();
         boolean ran = hasJobManager && jobRuns(); // another program on its port may never answer
-        if (!hasJobManager) {
-            // A TaskManager waits half a minute for its lost JobManager before it accepts a new one.
-            system.table().stop("taskmanager", TO_END);
-        }
+
         bringUp(system.processes(), Optional.of(() -> {
             awaitJob(ran);
             then.accept(contractsInForce());
             return null;
         }));
+        if (!system.table().isReady(LandfallSystem.SUPERVISOR)) {
+            up(List.of(LandfallSystem.SUPERVISOR));
+        }
+    }
+
+    /** Checks what {@link #up()} checks, and leaves the start of every process to a supervisor, which never gives up. */
+    public void leaveToSupervisor() throws IOException {
+        new Preflight(system.settings(), terminal::complain).checkFolders();
+        List<ProcessSpec> missing = system.table().notRunning(system.processes());
+        Preflight.checkPorts(missing);
+        SavedSettings.save(system.settings());
+        forgetUnwanted();
+        for (ProcessSpec spec : missing) {
+            system.table().expect(spec.name());
+        }
+    }
+
+    /** The settings may have changed since a crash. */
+    private void forgetUnwanted() throws IOException {
+        for (ProcessSpec spec : system.table().notRunning(system.leftOut())) {
+            system.table().forget(spec.name());
+        }
     }
 
     /** Says which contracts of the folder still have to be applied. */
@@ -125,12 +147,16 @@ public final class Launcher {
     private void bringUp(List<ProcessSpec> wanted, Optional<Callable<Void>> job)
             throws IOException, InterruptedException {
         List<ProcessSpec> missing = new ArrayList<>();
+        Set<String> restarted = system.table().notRunning(wanted).stream()
+                .flatMap(spec -> spec.restarts().stream())
+                .collect(Collectors.toSet());
         for (ProcessSpec spec : wanted) {
-            if (system.table().find(spec.name()).isEmpty()) {
+            if (!system.table().isReady(spec.name()) || restarted.contains(spec.name())) {
                 missing.add(spec);
             }
         }
-        Preflight.checkPorts(missing);
+        Preflight.checkPorts(system.table().notRunning(missing));
+        SavedSettings.save(system.settings());
 
         ExecutorService threads = Executors.newCachedThreadPool();
         Thread interruption = new Thread(() -> interrupt(threads));
@@ -225,17 +251,15 @@ public final class Launcher {
 
     private Void start(ProcessSpec spec) throws IOException, InterruptedException, StartException {
         long begin = System.nanoTime();
-        try {
-            spec.preparation().prepare();
-        } catch (IOException e) {
-            throw new StartException(
-                    "%s can't be prepared: %s%n  log: %s"
-                            .formatted(
-                                    spec.name(), e.getMessage(), system.table().log(spec.name())),
-                    e);
+        system.table().expect(spec.name());
+        started.add(spec.name());
+        Optional<RunningProcess> own = system.table().startIfMissing(spec);
+        if (own.isEmpty()) {
+            started.remove(spec.name()); // the supervisor was first
         }
-        RunningProcess process = system.table().start(spec);
-        started.add(process);
+        RunningProcess process = (own.isPresent() ? own : system.table().find(spec.name()))
+                .orElseThrow(() -> new StartException(
+                        spec.name() + " ended at once; see " + system.table().log(spec.name())));
         system.table().awaitReady(spec, process);
         report(
                 spec.name(),
@@ -296,7 +320,7 @@ public final class Launcher {
         ProcessTable table = system.table();
         started.parallelStream().forEach(process -> {
             try {
-                table.stop(process.name(), TO_END);
+                table.stop(process, TO_END);
             } catch (IOException e) {
                 terminal.complain(String.valueOf(e.getMessage()));
             } catch (InterruptedException e) {

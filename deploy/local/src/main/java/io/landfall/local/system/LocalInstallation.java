@@ -3,6 +3,7 @@ package io.landfall.local.system;
 import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.Connections;
+import io.landfall.deployer.health.DiskSpace;
 import io.landfall.deployer.health.ServiceStates.KnownState;
 import io.landfall.deployer.status.Installation;
 import io.landfall.deployer.status.ProcessStatus;
@@ -63,7 +64,9 @@ public record LocalInstallation(LandfallSystem system) implements Installation {
         List<ProcessStatus> processes = new ArrayList<>();
         Set<String> wanted = system.processes().stream().map(ProcessSpec::name).collect(Collectors.toSet());
         for (ProcessSpec spec : system.everyProcess()) {
-            if (wanted.contains(spec.name()) || isRunning(spec.name())) {
+            if (wanted.contains(spec.name())
+                    || isRunning(spec.name())
+                    || (anyRuns && system.table().died(spec.name()))) {
                 processes.add(process(spec, anyRuns, Optional.ofNullable(services.get(spec.name()))));
             }
         }
@@ -79,14 +82,16 @@ public record LocalInstallation(LandfallSystem system) implements Installation {
         OptionalLong memory = running.map(RunningProcess::residentBytes).orElse(OptionalLong.empty());
         Optional<Instant> since = running.flatMap(RunningProcess::started);
         String log = logCommand(spec.name());
+        boolean comesBack = table.isExpected(spec.name()) && isRunning(LandfallSystem.SUPERVISOR);
+        String starter = comesBack ? "the supervisor" : "./landfall up";
         Optional<String> problem = switch (state) {
             case RUNNING ->
                 known.filter(one -> one.state() != ServiceState.RUNNING)
                         .filter(one -> KEEP_THEIR_PROBLEMS.contains(spec.name())
                                 || since.map(one.since()::isAfter).orElse(true))
                         .map(one -> one.problem(log));
-            case DIED -> Optional.of("it ended by itself: " + log + " says why, ./landfall up starts it again");
-            case STOPPED -> anyRuns ? Optional.of("./landfall up starts it") : Optional.empty();
+            case DIED -> Optional.of("it ended by itself: " + log + " says why, " + starter + " starts it again");
+            case STOPPED -> anyRuns ? Optional.of(starter + " starts it") : Optional.empty();
         };
         return new ProcessStatus(
                 spec.name(),
@@ -102,15 +107,37 @@ public record LocalInstallation(LandfallSystem system) implements Installation {
 
     @Override
     public Optional<Path> inbox() {
-        return Optional.of(system.settings().path(Setting.INBOX));
+        return Optional.of(system.settings().path(Setting.INBOX)).filter(inbox -> isUsable(Setting.INBOX));
+    }
+
+    private boolean isUsable(Setting folder) {
+        return FolderCheck.problem(system.settings(), folder).isEmpty();
     }
 
     @Override
+    public List<String> machineProblems() throws IOException {
+        List<String> problems = new ArrayList<>(folderProblems());
+        if (isRunning(LandfallSystem.SUPERVISOR)) {
+            AlarmFiles.of(system.settings()).read().values().stream()
+                    .filter(text -> !text.isEmpty())
+                    .forEach(problems::add);
+            long free = system.settings().var().toFile().getUsableSpace();
+            if (free < DiskSpace.MIN_BYTES) {
+                problems.add(
+                        system.settings().var() + ": " + DiskSpace.full(free).english());
+            }
+        }
+        return problems;
+    }
+
+    /** What is wrong with the folders of the settings, one line each. */
     public List<String> folderProblems() {
+        boolean withCloud = system.table().isExpected(LandfallSystem.MOUNT);
         LocalSettings settings = system.settings();
         boolean beforeFirstStart = Files.notExists(settings.var("hdfs"));
         return Stream.of(Setting.VAR, Setting.INBOX, Setting.OUTBOX, Setting.DATASETS, Setting.REPORTS)
                 .filter(setting -> !(beforeFirstStart && settings.isOwn(settings.path(setting))))
+                .filter(setting -> withCloud || !settings.cloud().contains(settings.path(setting)))
                 .flatMap(setting -> FolderCheck.problem(settings, setting).stream())
                 .toList();
     }
@@ -118,7 +145,7 @@ public record LocalInstallation(LandfallSystem system) implements Installation {
     @Override
     public List<ReportFile> reports() throws IOException {
         Path outbox = system.settings().path(Setting.OUTBOX);
-        return Files.isDirectory(outbox) ? OutboxFiles.reports(outbox.toRealPath()) : List.of();
+        return isUsable(Setting.OUTBOX) ? OutboxFiles.reports(outbox.toRealPath()) : List.of();
     }
 
     @Override

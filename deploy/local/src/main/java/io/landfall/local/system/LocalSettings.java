@@ -6,6 +6,7 @@ import io.landfall.contract.settings.RetiredSettings;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
 import io.landfall.deployer.terminal.Refusal;
+import io.landfall.local.mount.CloudMount;
 import io.landfall.local.process.ListenPort;
 import java.io.IOException;
 import java.net.URI;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -60,11 +62,10 @@ public final class LocalSettings {
     public static LocalSettings of(Home home, Map<String, String> variables) {
         Map<String, String> environment = new TreeMap<>(variables);
         environment.keySet().removeIf(name -> !name.startsWith("LANDFALL_"));
-        String var = environment.getOrDefault(Setting.VAR.variable(), "");
-        if (!var.isEmpty()) {
-            environment.putIfAbsent(Setting.INBOX.variable(), var + "/inbox");
-            environment.putIfAbsent(Setting.OUTBOX.variable(), var + "/outbox");
-        }
+        new Environment(home, environment)
+                .derivedDefaults()
+                .forEach((setting, value) -> environment.merge(
+                        setting.variable(), value, (given, derived) -> given.isBlank() ? derived : given));
         environment.replaceAll((name, value) -> name.endsWith(FILE) && !value.isEmpty()
                 ? home.root().resolve(value).toString()
                 : value);
@@ -105,7 +106,24 @@ public final class LocalSettings {
 
     /** Whether a folder lies below {@link #var()}, so that it is the launcher's to make. */
     public boolean isOwn(Path folder) {
-        return folder.startsWith(var());
+        return folder.startsWith(var()) && !cloud().contains(folder);
+    }
+
+    /** The cloud folder that Landfall mounts itself. */
+    public CloudMount cloud() {
+        return new CloudMount(settings, var());
+    }
+
+    /** The folder of the daily backups. */
+    public Optional<Path> backups() {
+        return Optional.of(settings.text(Setting.BACKUP))
+                .filter(text -> !text.isEmpty())
+                .map(home.root()::resolve);
+    }
+
+    /** All values; their paths may be relative. */
+    public Settings values() {
+        return settings;
     }
 
     /** A port, with the setting that changes it. */
@@ -179,6 +197,7 @@ public final class LocalSettings {
         for (Setting setting : Setting.values()) {
             boolean own = setting == Setting.VAR
                     || setting == Setting.METRICS
+                    || setting == Setting.REMOTE_OPTIONS
                     || setting == Setting.LOG_LEVEL
                     || setting.name().startsWith("PORT_");
             if (!own && setting.kind() != Setting.Kind.SECRET) {
@@ -217,6 +236,14 @@ public final class LocalSettings {
             variables.put(Setting.TELEGRAM_ALLOW.variable(), CHAT_USER);
             variables.put(Setting.TELEGRAM_CHATS.variable(), CHAT_USER);
         }
+        return variables;
+    }
+
+    /** Like {@link #forBot}, but with the secrets as they were given, since their files are written at the start. */
+    public Map<String, String> forBotBeforeStart() {
+        Map<String, String> variables = forBot();
+        variables.keySet().removeIf(name -> name.endsWith(FILE));
+        environment.forEach(variables::putIfAbsent);
         return variables;
     }
 
@@ -350,7 +377,7 @@ public final class LocalSettings {
         }
     }
 
-    private static void writeSecret(Path file, String secret) throws IOException {
+    static void writeSecret(Path file, String secret) throws IOException {
         Path folder = Files.createDirectories(file.getParent());
         Path written = Files.createTempFile(
                 folder, ".new", "", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -368,6 +395,7 @@ public final class LocalSettings {
 
     private void checkLoopback() {
         List<String> problems = new ArrayList<>();
+        cloud().settingProblem().ifPresent(problems::add);
         URI root = hdfs();
         if (!"hdfs".equals(root.getScheme())
                 || !"127.0.0.1".equals(root.getHost())

@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.terminal.Refusal;
+import io.landfall.local.mount.CloudMount;
 import io.landfall.local.process.ListenPort;
 import io.landfall.local.process.PortCheck;
 import io.landfall.local.process.ProcessSpec;
@@ -18,7 +19,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** Checks settings, folders and ports before the first process starts, and reports all problems at once. */
-final class Preflight {
+public final class Preflight {
     private final LocalSettings settings;
     private final Consumer<String> complain;
 
@@ -34,10 +35,16 @@ final class Preflight {
         List<String> problems = new ArrayList<>();
         for (Setting setting : List.of(Setting.INBOX, Setting.OUTBOX)) {
             Path folder = settings.path(setting);
+            if (settings.cloud().contains(folder)) {
+                continue; // made when it is mounted
+            }
             if (settings.isOwn(folder)) {
                 Files.createDirectories(folder);
             }
             FolderCheck.problem(settings, setting).ifPresent(problems::add);
+        }
+        if (!settings.cloud().remote().isEmpty()) {
+            CloudMount.missingPart().ifPresent(problems::add);
         }
         refuse(problems);
         Path inbox = settings.path(Setting.INBOX);
@@ -58,7 +65,7 @@ final class Preflight {
     }
 
     /** Refuses if a process could not listen where it should. */
-    static void checkPorts(List<ProcessSpec> toStart) {
+    public static void checkPorts(List<ProcessSpec> toStart) {
         List<String> problems = new ArrayList<>();
         Map<Integer, String> taken = new HashMap<>();
         for (ProcessSpec spec : toStart) {

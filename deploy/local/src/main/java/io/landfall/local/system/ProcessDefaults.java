@@ -34,7 +34,8 @@ final class ProcessDefaults {
     static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
     private static final Pattern READY = Pattern.compile(" - (\\w+: )?ready\\b");
-    private static final List<String> INHERITED = List.of("PATH", "HOME", "USER", "TZ", "TMPDIR");
+    private static final List<String> INHERITED =
+            List.of("PATH", "HOME", "USER", "TZ", "TMPDIR", "XDG_CONFIG_HOME", "RCLONE_CONFIG");
 
     private final LocalSettings settings;
 

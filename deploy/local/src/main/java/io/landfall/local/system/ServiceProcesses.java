@@ -5,6 +5,7 @@ import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.kafka.ConsumerGroups;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.local.process.ListenPort;
+import io.landfall.local.process.Probe;
 import io.landfall.local.process.ProcessSpec;
 import io.landfall.local.process.RunningProcess;
 import java.io.IOException;
@@ -138,6 +139,19 @@ final class ServiceProcesses {
                 .readyWhen(process -> http.get(port.http()), ProcessDefaults.START_TIMEOUT);
     }
 
+    /** Restarts the others, rotates their logs, and makes the daily backup. */
+    ProcessSpec.Declaration supervisor() {
+        return defaults.process("supervisor", "Supervisor")
+                .jars(settings.home().launcher())
+                .jars(settings.home().launcher().resolve("lib"))
+                .main(
+                        "io.landfall.local.supervision.Supervisor",
+                        settings.home().root().toString(),
+                        settings.var().toString())
+                .jvm(ProcessDefaults.SMALL)
+                .jvm("-Xms8m", "-Xmx256m", "-Dlandfall.process.options=" + String.join(" ", ProcessDefaults.EXTRA));
+    }
+
     /** The chat for those who have no Telegram bot yet. */
     ProcessSpec.Declaration chat() {
         return defaults.process("chat", "Local chat")
@@ -155,6 +169,7 @@ final class ServiceProcesses {
                 .jvm(ProcessDefaults.SMALL)
                 .jvm("-Xms16m", "-Xmx96m")
                 .listens(settings.port(Setting.PORT_CHAT))
+                .probe(Probe.http(settings.port(Setting.PORT_CHAT)))
                 .readyWhen(process -> http.get(settings.port(Setting.PORT_CHAT).http()), ProcessDefaults.START_TIMEOUT);
     }
 

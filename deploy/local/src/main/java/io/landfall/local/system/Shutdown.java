@@ -1,6 +1,8 @@
 package io.landfall.local.system;
 
+import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
+import io.landfall.local.mount.CloudMount;
 import io.landfall.local.process.ProcessSpec;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,14 +24,34 @@ public final class Shutdown {
 
     /** Ends whatever runs, be it all, half or nothing of the system. */
     public void down() throws IOException, InterruptedException {
+        // Under systemd, the end of the supervisor kills whatever is left.
+        reportEnd(endSupervised() + end(LandfallSystem.SUPERVISOR));
+    }
+
+    /** Ends everything but the supervisor, which calls this. */
+    public void downAsSupervisor() throws IOException, InterruptedException {
+        int ended = endSupervised();
+        if (ended > 0) {
+            reportEnd(ended);
+        }
+        system.table().forget(LandfallSystem.SUPERVISOR);
+    }
+
+    private int endSupervised() throws IOException, InterruptedException {
         // First, since it would start the job again.
         int ended = end(LandfallSystem.DEPLOYER);
         stopJob();
         List<ProcessSpec> processes = system.everyProcess();
         for (int i = processes.size() - 1; i >= 0; i--) {
-            ended += end(processes.get(i).name());
-            system.table().removeTemporaryFiles(processes.get(i));
+            if (!processes.get(i).name().equals(LandfallSystem.SUPERVISOR)) {
+                ended += end(processes.get(i).name());
+                system.table().removeTemporaryFiles(processes.get(i));
+            }
         }
+        return ended;
+    }
+
+    private void reportEnd(int ended) {
         terminal.say(
                 ended == 0
                         ? "nothing was running"
@@ -39,6 +61,9 @@ public final class Shutdown {
 
     /** Ends some processes. */
     public void down(List<String> processes) throws IOException, InterruptedException {
+        if (processes.contains(LandfallSystem.SUPERVISOR)) {
+            throw Refusal.wrongInput("the supervisor ends only together with all processes: ./landfall down");
+        }
         for (String process : processes) {
             if (end(process) == 0) {
                 terminal.say("%s does not run".formatted(terminal.strong("%-12s".formatted(process))));
@@ -49,7 +74,9 @@ public final class Shutdown {
     /** Ends a process. Returns how many ran: one or none. */
     private int end(String name) throws IOException, InterruptedException {
         boolean ran = system.table().find(name).isPresent();
-        boolean graceful = system.table().stop(name, PATIENCE);
+        boolean graceful = name.equals(LandfallSystem.MOUNT)
+                ? endMount(ran)
+                : system.table().stop(name, PATIENCE);
         if (ran) {
             terminal.say("%s %s"
                     .formatted(
@@ -60,6 +87,17 @@ public final class Shutdown {
                                             "ended by force: it did not end within " + PATIENCE.toSeconds() + " s")));
         }
         return ran ? 1 : 0;
+    }
+
+    private boolean endMount(boolean runs) throws IOException, InterruptedException {
+        CloudMount cloud = system.settings().cloud();
+        int left = cloud.uploads().await(runs ? PATIENCE : Duration.ZERO);
+        if (left > 0) {
+            terminal.complain("files that are not in the cloud yet: " + left + "; the next start uploads them");
+        }
+        boolean graceful = system.table().stop(LandfallSystem.MOUNT, PATIENCE);
+        cloud.unmount();
+        return graceful;
     }
 
     private void stopJob() throws IOException, InterruptedException {

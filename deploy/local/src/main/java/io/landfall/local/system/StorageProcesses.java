@@ -6,14 +6,20 @@ import io.landfall.deployer.kafka.Topics;
 import io.landfall.local.cassandra.CassandraNode;
 import io.landfall.local.hdfs.HdfsStorage;
 import io.landfall.local.kafka.BrokerStorage;
+import io.landfall.local.mount.CloudMount;
 import io.landfall.local.process.ListenPort;
 import io.landfall.local.process.PortCheck;
+import io.landfall.local.process.Probe;
 import io.landfall.local.process.ProcessSpec;
 import io.landfall.local.process.ProcessTable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Declares the servers that keep data. */
 final class StorageProcesses {
@@ -31,6 +37,25 @@ final class StorageProcesses {
         this.metrics = new Metrics(settings);
     }
 
+    /** Inbox and outbox in the cloud. */
+    ProcessSpec.Declaration mount() {
+        CloudMount cloud = settings.cloud();
+        return defaults.process("mount", "Cloud folder (rclone)")
+                .program(cloud.command())
+                .environment(cloud.environment())
+                .prepare(cloud::prepare)
+                .readyWhen(process -> cloud.makeFolders(settings.sentinel(), datasets()), Duration.ofMinutes(1));
+    }
+
+    private List<String> datasets() throws IOException {
+        try (Stream<Path> files = Files.list(settings.path(Setting.DATASETS))) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".odcs.yaml"))
+                    .map(name -> name.replace(".odcs.yaml", ""))
+                    .toList();
+        }
+    }
+
     /** Stage events and commands between the parts. */
     ProcessSpec.Declaration kafka() {
         BrokerStorage storage = new BrokerStorage(
@@ -44,6 +69,7 @@ final class StorageProcesses {
                 .jvm(ProcessDefaults.SMALL)
                 .jvm("-Xms64m", "-Xmx384m")
                 .listens(settings.brokerPort(), settings.port(Setting.PORT_KAFKA_CONTROLLER))
+                .probe(Probe.kafka(settings.brokerPort()))
                 .readyWhen(process -> createTopics(), ProcessDefaults.START_TIMEOUT);
         ProcessSpec unprepared = kafka.build();
         return metrics.agent(kafka, "kafka", Setting.PORT_KAFKA_METRICS).prepare(() -> {
@@ -70,6 +96,7 @@ final class StorageProcesses {
                 .main(HdfsStorage.NAME_NODE)
                 .jvm(ProcessDefaults.SMALL)
                 .jvm("-Xms64m", "-Xmx256m")
+                .probe(Probe.http(settings.port(Setting.PORT_WEBHDFS)))
                 .listens(settings.nameNodePort(), settings.port(Setting.PORT_WEBHDFS))
                 .readyWhen(process -> connections.webHdfs().checkLive(false), ProcessDefaults.START_TIMEOUT);
         ProcessSpec unprepared = nameNode.build();
@@ -97,7 +124,17 @@ final class StorageProcesses {
                         settings.port(Setting.PORT_DATANODE_HTTP),
                         settings.port(Setting.PORT_DATANODE_RPC))
                 .prepare(() -> defaults.hdfsStorage().writeConfiguration(defaults.folder("datanode")))
-                .readyWhen(process -> connections.webHdfs().checkLive(true), ProcessDefaults.START_TIMEOUT);
+                .probe(Probe.http(settings.port(Setting.PORT_DATANODE_HTTP)))
+                .readyWhen(process -> checkDataNode(), ProcessDefaults.START_TIMEOUT);
+    }
+
+    private void checkDataNode() throws IOException, InterruptedException {
+        connections.webHdfs().checkLive(true);
+        // The NameNode counts a dead DataNode as live for minutes. This port opens last.
+        new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        settings.port(Setting.PORT_DATANODE_RPC).port())
+                .close();
     }
 
     /** PostgreSQL, for people and tools that ask for rows, and for what the bot remembers. */
@@ -111,6 +148,7 @@ final class StorageProcesses {
                 .jvm(ProcessDefaults.SMALL)
                 .jvm("-Xms16m", "-Xmx64m")
                 .listens(settings.port(Setting.PORT_POSTGRES))
+                .probe(Probe.postgres(settings.port(Setting.PORT_POSTGRES)))
                 .readyWhen(ProcessDefaults::checkSaidReady, ProcessDefaults.START_TIMEOUT);
     }
 

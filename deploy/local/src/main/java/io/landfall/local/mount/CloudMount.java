@@ -1,0 +1,221 @@
+package io.landfall.local.mount;
+
+import io.landfall.contract.settings.OutboundProxy;
+import io.landfall.contract.settings.Setting;
+import io.landfall.contract.settings.Settings;
+import io.landfall.deployer.terminal.Refusal;
+import io.landfall.local.process.FolderTree;
+import io.landfall.local.process.Program;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The mount of {@code LANDFALL_REMOTE}. The processes reach it through a link that leads nowhere while nothing is mounted, so that
+ * they never write into the empty folder below the mount.
+ */
+public final class CloudMount {
+    /** Name of that link in the folder of the data. */
+    public static final String LINK = "cloud";
+
+    /** The settle time unless one is set. */
+    public static final String SETTLE = "30s";
+
+    private static final Pattern REMOTE = Pattern.compile("[\\p{L}\\w.][\\p{L}\\w.+@ -]*:.*");
+
+    /** The job gives up on an unreadable file after 15 s if its folder can still be listed, so an outage must show before. */
+    private static final Duration MAX_LISTING_AGE = Duration.ofSeconds(10);
+
+    private static final int LISTINGS_PER_SETTLE = 3;
+    private static final Duration TIMEOUT = Duration.ofSeconds(45);
+
+    private final Settings settings;
+    private final Path var;
+
+    public CloudMount(Settings settings, Path var) {
+        this.settings = settings;
+        this.var = var;
+    }
+
+    /** Such as {@code yandex:landfall}; empty if Landfall mounts nothing. */
+    public String remote() {
+        return settings.text(Setting.REMOTE);
+    }
+
+    /** What is wrong with the setting. Its value is not repeated, since a connection string may contain a password. */
+    public Optional<String> settingProblem() {
+        return remote().isEmpty() || (REMOTE.matcher(remote()).matches() && !remote().contains("://"))
+                ? Optional.empty()
+                : Optional.of(Setting.REMOTE.variable()
+                        + ": must be <remote>:<folder>, such as yandex:landfall; rclone config makes a remote");
+    }
+
+    /** What this machine lacks for a mount. */
+    public static Optional<String> missingPart() {
+        if (Program.find("rclone").isEmpty() || fusermount().isEmpty()) {
+            return Optional.of(Setting.REMOTE.variable()
+                    + " needs rclone and FUSE; install them: sudo apt-get install rclone fuse3");
+        }
+        return Files.isWritable(Path.of("/dev/fuse"))
+                ? Optional.empty()
+                : Optional.of(
+                        "this user can't open /dev/fuse; run sudo modprobe fuse, and check the permissions of the device");
+    }
+
+    private static Optional<Program> fusermount() {
+        return Program.find("fusermount3", "fusermount");
+    }
+
+    /** Whether a path of the settings is in the cloud folder. */
+    public boolean contains(Path path) {
+        return !remote().isEmpty() && path.startsWith(var.resolve(LINK));
+    }
+
+    private Path point() {
+        return var.resolve("rclone/mount");
+    }
+
+    private Path cache() {
+        return var.resolve("rclone/cache");
+    }
+
+    /** Files that were written and are not in the cloud yet. */
+    public PendingUploads uploads() {
+        return new PendingUploads(cache());
+    }
+
+    /** How long rclone keeps a listing: a file that still grows is seen to grow within the settle time. */
+    public Duration listingAge() {
+        return Collections.min(
+                List.of(MAX_LISTING_AGE, settings.duration(Setting.SETTLE).dividedBy(LISTINGS_PER_SETTLE)));
+    }
+
+    /** The command that mounts. */
+    public List<String> command() {
+        return rclone(
+                "mount",
+                remote(),
+                point().toString(),
+                "--dir-cache-time=" + listingAge().toMillis() + "ms",
+                "--attr-timeout=" + Math.min(1_000, listingAge().toMillis()) + "ms",
+                "--poll-interval=0",
+                "--vfs-cache-mode=writes",
+                "--vfs-write-back=1s",
+                "--vfs-cache-max-age=5m",
+                "--cache-dir=" + cache());
+    }
+
+    private List<String> rclone(String... arguments) {
+        List<String> command = new ArrayList<>(List.of("rclone"));
+        command.addAll(List.of(arguments));
+        // The processes try again themselves, and report an outage only when rclone does.
+        command.addAll(List.of("--contimeout=10s", "--low-level-retries=3", "--ask-password=false"));
+        Pattern.compile("\\s+")
+                .splitAsStream(settings.text(Setting.REMOTE_OPTIONS))
+                .filter(word -> !word.isEmpty())
+                .forEach(command::add);
+        return command;
+    }
+
+    /** The variables by which rclone uses the proxy of the settings. */
+    public Map<String, String> environment() {
+        return OutboundProxy.of(settings)
+                .map(proxy -> {
+                    String login =
+                            proxy.user().isEmpty() ? "" : encoded(proxy.user()) + ":" + encoded(proxy.password()) + "@";
+                    String address = proxy.toString().replace("://", "://" + login);
+                    return Map.of(
+                            "HTTP_PROXY", address, "HTTPS_PROXY", address, "NO_PROXY", settings.text(Setting.NO_PROXY));
+                })
+                .orElse(Map.of());
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /**
+     * Lists the remote without the mount.
+     *
+     * @throws IOException with rclone's reason
+     */
+    public void checkRemote(Map<String, String> environment) throws IOException, InterruptedException {
+        try {
+            Program.run(rclone("lsd", remote(), "--retries=1"), environment, TIMEOUT);
+        } catch (IOException e) {
+            if (!String.valueOf(e.getMessage()).endsWith("directory not found")) { // the first start makes it
+                throw e;
+            }
+        }
+    }
+
+    /** Removes what a killed rclone left, and makes the mount point and the link. */
+    public void prepare() throws IOException, InterruptedException {
+        if (remote().isEmpty()) {
+            throw Refusal.wrongInput("there is nothing to mount; set " + Setting.REMOTE.variable());
+        }
+        unmount();
+        Files.createDirectories(point());
+        if (!Files.isSymbolicLink(var.resolve(LINK))) {
+            Files.createSymbolicLink(var.resolve(LINK), var.relativize(point()).resolve("inbox/.."));
+        }
+    }
+
+    /**
+     * Makes inbox and outbox where they are missing. A new inbox gets a folder for each dataset.
+     *
+     * @param sentinel name of the sentinel file; empty for none
+     * @throws IOException while nothing is mounted, or the cloud does not answer
+     */
+    public void makeFolders(String sentinel, List<String> datasets) throws IOException {
+        if (!isMounted()) {
+            throw new IOException("rclone has not mounted " + remote());
+        }
+        Path inbox = point().resolve("inbox");
+        boolean isNew = Files.notExists(inbox);
+        Files.createDirectories(inbox);
+        Files.createDirectories(point().resolve("outbox"));
+        for (String dataset : isNew ? datasets : List.<String>of()) {
+            Files.createDirectories(inbox.resolve(dataset));
+        }
+        if (!sentinel.isEmpty() && Files.notExists(inbox.resolve(sentinel))) {
+            Files.writeString(inbox.resolve(sentinel), "Landfall watches this folder.\n");
+        }
+    }
+
+    /** Asks the kernel, because a dead mount fails every access. */
+    public boolean isMounted() throws IOException {
+        return Files.isDirectory(var.resolve("rclone"))
+                && MountTable.read()
+                        .types()
+                        .containsKey(var.resolve("rclone").toRealPath().resolve("mount"));
+    }
+
+    /** Detaches the mount, even while files in it are open. */
+    public void unmount() throws IOException, InterruptedException {
+        if (isMounted()) {
+            fusermount()
+                    .orElseThrow(() -> new IOException("there is no fusermount3; install fuse3"))
+                    .run("-uz", point().toString());
+        }
+    }
+
+    /** Removes what is on this machine, and nothing in the cloud. */
+    public void removeLocalFiles() throws IOException, InterruptedException {
+        unmount();
+        Files.deleteIfExists(point()); // fails for a mount, so that the next line can't enter one
+        FolderTree.remove(var.resolve("rclone"));
+        if (Files.isSymbolicLink(var.resolve(LINK))) {
+            Files.delete(var.resolve(LINK));
+        }
+    }
+}

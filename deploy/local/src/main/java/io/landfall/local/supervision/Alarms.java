@@ -1,0 +1,86 @@
+package io.landfall.local.supervision;
+
+import io.landfall.contract.event.EventData.ServiceChanged;
+import io.landfall.contract.event.EventData.ServiceState;
+import io.landfall.contract.event.EventType;
+import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.text.FileErrors;
+import io.landfall.deployer.health.ServiceMonitor;
+import io.landfall.local.system.AlarmFiles;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Each change of an alarm is logged, written down for {@code status}, and published for the bot as soon as Kafka takes it. */
+final class Alarms {
+    private final AlarmFiles files;
+    private final Consumer<String> log;
+    private final Set<String> raised = new HashSet<>();
+
+    /** Raised by an earlier supervisor, which may not have published them. */
+    private final Set<String> inherited;
+
+    private final Deque<StageEvent> unpublished = new ArrayDeque<>();
+
+    Alarms(AlarmFiles files, Consumer<String> log) throws IOException {
+        this.files = files;
+        this.log = log;
+        this.inherited = new HashSet<>(files.read().keySet());
+    }
+
+    synchronized void raise(String service, Message detail) {
+        inherited.remove(service);
+        if (raised.add(service)) {
+            log.accept("alarm: " + detail.english());
+            change(new ServiceChanged(service, ServiceState.FAILING, detail), detail.english());
+        }
+    }
+
+    synchronized void end(String service) {
+        if (raised.remove(service) || inherited.remove(service)) {
+            log.accept("end of the alarm for " + service);
+            change(new ServiceChanged(service, ServiceState.RUNNING, Message.of("service.running")), "");
+        }
+    }
+
+    private void change(ServiceChanged changed, String text) {
+        Instant now = Instant.now();
+        String id = changed.service().replace(':', '-') + "-"
+                + changed.state().name().toLowerCase(Locale.ROOT) + "-" + now.toEpochMilli();
+        unpublished.add(new StageEvent(
+                id, changed.service(), "/landfall/supervisor", now, EventType.SERVICE.sequence(), changed));
+        notifyAll();
+        try {
+            files.write(changed.service(), text);
+        } catch (IOException e) {
+            log.accept("./landfall status will not show this: " + FileErrors.describe(e));
+        }
+    }
+
+    /** Waits for a change and publishes it. After a failure, the next call repeats it. */
+    void publishNext(ServiceMonitor.Publisher publisher) throws IOException, InterruptedException {
+        publisher.publish(next());
+        published();
+    }
+
+    private synchronized StageEvent next() throws InterruptedException {
+        while (unpublished.isEmpty()) {
+            wait();
+        }
+        return unpublished.getFirst();
+    }
+
+    private synchronized void published() throws IOException {
+        if (unpublished.remove().data() instanceof ServiceChanged changed
+                && changed.state() == ServiceState.RUNNING
+                && !raised.contains(changed.service())) {
+            files.remove(changed.service());
+        }
+    }
+}
