@@ -199,7 +199,7 @@ final class TestWarehouse {
                 : entry.build();
     }
 
-    private void write(LedgerEntry entry) {
+    void write(LedgerEntry entry) {
         try {
             Path path = root.resolve(entry.path());
             Files.createDirectories(path.getParent());

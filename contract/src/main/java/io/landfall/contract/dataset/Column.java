@@ -155,6 +155,14 @@ public record Column(
                 fromName);
     }
 
+    /** Its title, followed by its unit unless the title has it already. */
+    public String titleWithUnit() {
+        return unit.filter(
+                        own -> !title.matches("(?s)(.*\\P{L})?" + java.util.regex.Pattern.quote(own) + "(\\P{L}.*)?"))
+                .map(own -> title + ", " + own)
+                .orElse(title);
+    }
+
     /** The value in a file's name, if it stands there; empty if the name has none. */
     public Optional<String> valueIn(String fileName) {
         return fromName.map(expression -> {

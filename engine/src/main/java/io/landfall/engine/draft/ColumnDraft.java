@@ -16,6 +16,7 @@ import java.util.List;
  * @param nullWords words for a missing value
  * @param aliases other headers
  * @param unpivot its key in {@code landfall.unpivot}; empty if it has none
+ * @param fitnessAsCategory see {@link DraftTotals#fitnessAsCategory}
  */
 record ColumnDraft(
         String name,
@@ -28,7 +29,8 @@ record ColumnDraft(
         Values values,
         List<String> nullWords,
         List<String> aliases,
-        String unpivot) {
+        String unpivot,
+        int fitnessAsCategory) {
 
     /** What is special about the values of a column. */
     enum Values {

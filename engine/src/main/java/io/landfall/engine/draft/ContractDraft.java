@@ -3,6 +3,7 @@ package io.landfall.engine.draft;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
@@ -87,7 +88,7 @@ public record ContractDraft(String yaml, DatasetContract contract, List<Contract
     /** The report's column of dates, if the table is no recording, and gives a few monthly workbooks of a handy size. */
     private Optional<String> monthColumn() {
         Optional<String> time = contract.report()
-                .filter(report -> report.form().equals("table-summary") && trial().rows() <= MAX_MONTHLY_ROWS)
+                .filter(report -> report.form().equals(ReportBinding.TABLE_FORM) && trial().rows() <= MAX_MONTHLY_ROWS)
                 .map(report -> report.columns().get("time"));
         return time.filter(name -> trial().stored().result().columns().stream()
                 .filter(column -> column.name().equals(name) && !column.least().isEmpty())

@@ -246,7 +246,8 @@ final class DraftColumns {
                     isKey ? Values.KEY : decision.values(),
                     type.equals("string") ? List.of() : List.copyOf(column.missingWords),
                     isUnclear ? List.of() : aliases(column.header, first, headers.keySet()),
-                    column.unpivot));
+                    column.unpivot,
+                    type.equals("string") ? DraftTotals.fitnessAsCategory(column) : 0));
         }
         if (drafts.isEmpty()) {
             throw new UnreadableFileException("empty", Message.of("draft.no-rows"));
@@ -263,7 +264,8 @@ final class DraftColumns {
                     Values.SHEET,
                     List.of(),
                     List.of(),
-                    ""));
+                    "",
+                    0));
         }
         return drafts;
     }

@@ -2,6 +2,7 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.draft.ColumnDraft.Values;
@@ -123,13 +124,22 @@ final class DraftWriter {
         time.ifPresent(column -> named.add("time: " + text(column.name())));
         if (isRecording) {
             phase.ifPresent(column -> named.add("phase: " + column.name()));
-        } else {
-            category.ifPresent(column -> named.add("category: " + text(column.name())));
         }
-        return List.of(
+        List<String> lines = new ArrayList<>(List.of(
                 "  - property: landfall.report",
-                "    value: {form: " + (isRecording ? "recording-summary" : "table-summary")
-                        + (named.isEmpty() ? "" : ", columns: {" + String.join(", ", named) + "}") + "}");
+                "    value: {form: " + (isRecording ? "recording-summary" : ReportBinding.TABLE_FORM)
+                        + (named.isEmpty() ? "" : ", columns: {" + String.join(", ", named) + "}")
+                        + (DraftTotals.isRussian(columns) ? ", language: ru" : "") + "}"));
+        if (!isRecording) {
+            lines.add(
+                    "  - property: landfall.overview    # amounts and quantities are added up; prices, rates and readings are not");
+            lines.add("    value: {sums: "
+                    + DraftTotals.sums(columns).stream().map(DraftWriter::text).toList()
+                    + DraftTotals.category(columns)
+                            .map(name -> ", category: " + text(name))
+                            .orElse("") + "}");
+        }
+        return lines;
     }
 
     private static String capital(String text) {

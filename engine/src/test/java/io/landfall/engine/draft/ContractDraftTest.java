@@ -9,6 +9,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DateLanguage;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.dataset.PublishRules;
 import io.landfall.engine.trial.ContractTrial;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.poi.ss.usermodel.Row;
@@ -277,8 +279,20 @@ class ContractDraftTest {
         assertThat(draft.trial().rejected()).isZero();
         assertThat(draft.yaml())
                 .doesNotContain("trailer")
-                .contains("{form: table-summary, columns: {time: data, category: magazin}}");
+                .contains("{form: table-totals, columns: {time: data}, language: ru", "category: magazin}");
         assertThat(draft("Продажи_12.csv", sales.toString()).yaml()).doesNotContain("trailer");
+    }
+
+    @Test
+    void proposesToAddAmountsAndQuantitiesByProduct() throws IOException {
+        StringBuilder sales = new StringBuilder("Дата;Комментарий;Документ;Артикул;Товар;Количество;Цена;Сумма\n");
+        for (int row = 0; row < 90; row++) {
+            sales.append("15.01.2026;%s;Д-%04d;00%d;Ведро %d л;2;%d,25;%<d,50%n"
+                    .formatted(row % 2 == 0 ? "срочно" : "самовывоз", row, 1000 + row % 20, row % 20, row));
+        }
+        assertThat(draft("sales.csv", sales.toString()).contract().overview())
+                .isEqualTo(new OverviewColumns(
+                        Optional.of("data"), List.of("summa", "kolichestvo"), Optional.of("tovar")));
     }
 
     @Test

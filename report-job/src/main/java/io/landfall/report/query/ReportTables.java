@@ -56,6 +56,7 @@ final class ReportTables {
     private final ReportSource source;
     private final List<LedgerEntry> sealed;
     private @Nullable ReportRows reportRows;
+    private @Nullable TotalTables totals;
     private @Nullable List<Omitted> omitted;
 
     /** Reads below a root, such as {@code hdfs://host:port/landfall}. */
@@ -81,8 +82,18 @@ final class ReportTables {
             case "expected" -> Optional.of(expected());
             case "report" -> Optional.of(report());
             case OMITTED -> Optional.of(omittedRows());
-            default -> further(name);
+            default ->
+                TotalTables.NAMES.contains(name)
+                        ? further(name).or(() -> Optional.of(totals().named(name)))
+                        : further(name);
         };
+    }
+
+    private TotalTables totals() {
+        if (totals == null) {
+            totals = new TotalTables(spark, source, rows(), () -> expected().collectAsList());
+        }
+        return totals;
     }
 
     private ReportRows rows() {
@@ -271,7 +282,7 @@ final class ReportTables {
     private List<LocalDate> days() {
         Extent extent = source.extent();
         if (source.hasTime() && extent.from().isPresent() && extent.to().isPresent()) {
-            return spark.table("rows").isEmpty()
+            return rows().current().isEmpty()
                     ? List.of()
                     : List.of(extent.from().get(), extent.to().get());
         }
@@ -284,7 +295,7 @@ final class ReportTables {
     /** The first and the last day of the rows, or of the files if rows have no time. */
     private List<LocalDate> present() {
         if (source.column(TIME).isPresent()) {
-            Row days = spark.table("rows")
+            Row days = rows().current()
                     .agg(min(col(TIME)).cast("date"), max(col(TIME)).cast("date"), count(lit(1)))
                     .first();
             if (days.getLong(2) == 0) {
@@ -335,7 +346,9 @@ final class ReportTables {
                                 "expected",
                                 "report",
                                 OMITTED),
-                        source.contract().sql().stream().flatMap(sql -> sql.tables().stream()))
+                        Stream.concat(
+                                TotalTables.NAMES.stream(),
+                                source.contract().sql().stream().flatMap(sql -> sql.tables().stream())))
                 .toList();
     }
 }

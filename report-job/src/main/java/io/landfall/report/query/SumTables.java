@@ -1,0 +1,311 @@
+package io.landfall.report.query;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.dataset.SummedHeaders;
+import io.landfall.contract.message.Message;
+import io.landfall.report.query.SummedRows.Cell;
+import io.landfall.report.query.SummedRows.Group;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.spark.sql.Row;
+import org.apache.spark.sql.RowFactory;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of the tables {@code sums}, {@code sums_by_…}, {@code largest_rows} and {@code averages}. */
+final class SumTables {
+    static final String COLUMNS =
+            "sum_no INT, digits INT, name STRING, sender STRING, number BIGINT, total DECIMAL(38,12), share DECIMAL(38,6), previous DECIMAL(38,12), change DECIMAL(38,6)";
+    static final String ABOUT_COLUMNS =
+            "category STRING, item STRING, previous_from DATE, previous_to DATE, has_dates BOOLEAN";
+    static final String LARGEST_COLUMNS =
+            "sum_no INT, digits INT, day DATE, name STRING, origin STRING, total DECIMAL(38,12)";
+    static final String AVERAGE_COLUMNS =
+            "name STRING, digits INT, lowest DECIMAL(38,12), mean DECIMAL(38,12), highest DECIMAL(38,12)";
+
+    private static final int MAX_CATEGORIES = 30;
+    private static final int MAX_LARGEST = 10;
+    private static final int MAX_AVERAGES = 20;
+    private static final int MAX_DIGITS = 6;
+    private static final int MAX_DAYS = 31;
+    /** So many of the columns that add up have tables of their own. */
+    private static final int MAX_DETAILED = 6;
+    /** A longer table of senders and months is of no use on paper. */
+    private static final int MAX_PAIRS = 600;
+
+    private final ReportSource source;
+    private final SummedRows rows;
+    private final Group all;
+    private final int[] digits;
+
+    SumTables(ReportSource source, SummedRows rows) {
+        this.source = source;
+        this.rows = rows;
+        this.all = group("", rows.cells());
+        this.digits = IntStream.range(0, rows.measures())
+                .map(i -> rows.columns().isEmpty()
+                        ? 0
+                        : digits(
+                                rows.columns().get(i),
+                                rows.cells().stream().map(cell -> cell.sums().total(i))))
+                .toArray();
+    }
+
+    /** Floating-point numbers get as many decimals as their values need, but never one: they may be money. */
+    private static int digits(Column column, Stream<BigDecimal> values) {
+        if (column.type() instanceof ColumnType.Decimal decimal) {
+            return decimal.scale();
+        }
+        int needed = values.mapToInt(value -> value.setScale(MAX_DIGITS, RoundingMode.HALF_UP)
+                        .stripTrailingZeros()
+                        .scale())
+                .reduce(0, Math::max);
+        return needed == 1 ? 2 : needed;
+    }
+
+    List<Row> totals() {
+        return IntStream.range(0, rows.measures())
+                .mapToObj(i -> row(
+                        i,
+                        "",
+                        new Group(
+                                rows.columns().isEmpty()
+                                        ? said(Message.of("totals.rows"))
+                                        : rows.columns().get(i).titleWithUnit(),
+                                all.now(),
+                                all.before())))
+                .toList();
+    }
+
+    List<Row> about() {
+        Optional<LocalDate> begin =
+                rows.beginBefore().filter(any -> all.before().rows() > 0);
+        return List.of(RowFactory.create(
+                rows.category().map(Column::title).orElse(null),
+                describing().stream().map(Column::title).collect(Collectors.joining(", ")),
+                begin.orElse(null),
+                begin.flatMap(any -> source.extent().from())
+                        .map(first -> first.minusDays(1))
+                        .orElse(null),
+                rows.cells().stream().anyMatch(cell -> cell.day().isPresent())));
+    }
+
+    List<Row> byMonth() {
+        return source.hasTime() ? table("", months(rows.cells())) : List.of();
+    }
+
+    /** Each day from the first to the last; none if they are more than a month's. */
+    List<Row> byDay() {
+        NavigableMap<LocalDate, Sums> days = by(rows.counted(), day -> day);
+        return days.isEmpty() || ChronoUnit.DAYS.between(days.firstKey(), days.lastKey()) >= MAX_DAYS
+                ? List.of()
+                : table(
+                        "",
+                        days.firstKey()
+                                .datesUntil(days.lastKey().plusDays(1))
+                                .map(day -> new Group(
+                                        Integer.toString(day.getDayOfMonth()),
+                                        days.getOrDefault(day, Sums.NONE),
+                                        Sums.NONE))
+                                .toList());
+    }
+
+    List<Row> bySender() {
+        List<Group> groups = senders().entrySet().stream()
+                .map(sender -> group(sender.getKey(), sender.getValue()))
+                .toList();
+        return ranked(groups, groups.size());
+    }
+
+    /** Nothing if another table says the same. */
+    List<Row> bySenderAndMonth() {
+        Map<String, List<Cell>> senders = senders();
+        int months = months(rows.cells()).size();
+        return senders.size() < 2 || months < 2 || senders.size() * months > MAX_PAIRS
+                ? List.of()
+                : senders.entrySet().stream()
+                        .flatMap(sender -> table(sender.getKey(), months(sender.getValue())).stream())
+                        .toList();
+    }
+
+    List<Row> byCategory() {
+        return ranked(
+                rows.categories().stream()
+                        .map(group -> group.name().isEmpty()
+                                ? new Group(said(Message.of("totals.empty")), group.now(), group.before())
+                                : group)
+                        .toList(),
+                MAX_CATEGORIES);
+    }
+
+    List<Row> largest() {
+        if (rows.columns().isEmpty() || all.now().rows() <= MAX_LARGEST) {
+            return List.of();
+        }
+        Map<String, String> origins = source.sealed().stream()
+                .collect(Collectors.toMap(
+                        entry -> entry.file().fileId(),
+                        entry -> entry.sender().orElse(entry.file().name())));
+        return rows.largest(describing(), MAX_LARGEST).stream()
+                .map(row -> RowFactory.create(
+                        1, digits[0], row.get(1), row.get(2), origins.get(row.getString(0)), row.get(3)))
+                .toList();
+    }
+
+    /** What people recognise a row by: its key, or else its first text; and its category. */
+    private List<Column> describing() {
+        List<String> key = source.contract().fileRules().keys().stream()
+                .findFirst()
+                .orElseGet(() -> source.contract().columns().stream()
+                        .filter(column -> column.type() instanceof ColumnType.Text)
+                        .limit(1)
+                        .map(Column::name)
+                        .toList());
+        return OverviewColumns.categories(Stream.concat(
+                        key.stream().flatMap(name -> rows.stored(name).stream()), rows.category().stream())
+                .distinct()
+                .toList());
+    }
+
+    List<Row> averages() {
+        List<Column> numbers = OverviewColumns.numbers(source.contract().columns()).stream()
+                .filter(column -> !rows.columns().contains(column)
+                        && !describing().contains(column)
+                        && !SummedHeaders.isCode(column.title()))
+                .filter(column -> rows.stored(column.name()).isPresent())
+                .limit(MAX_AVERAGES)
+                .toList();
+        if (numbers.isEmpty()) {
+            return List.of();
+        }
+        Row ranges = rows.ranges(numbers);
+        return IntStream.range(0, numbers.size())
+                .filter(i -> !ranges.isNullAt(3 * i))
+                .mapToObj(i -> {
+                    BigDecimal lowest = ranges.getDecimal(3 * i);
+                    BigDecimal highest = ranges.getDecimal(3 * i + 2);
+                    return RowFactory.create(
+                            numbers.get(i).titleWithUnit(),
+                            Math.max(2, digits(numbers.get(i), Stream.of(lowest, highest))),
+                            lowest,
+                            ranges.get(3 * i + 1),
+                            highest);
+                })
+                .toList();
+    }
+
+    private Map<String, List<Cell>> senders() {
+        String unknown = said(Message.of("totals.empty"));
+        return rows.cells().stream().allMatch(cell -> cell.sender().isEmpty())
+                ? Map.of()
+                : rows.cells().stream()
+                        .collect(Collectors.groupingBy(
+                                cell -> cell.sender().isEmpty() ? unknown : cell.sender(),
+                                TreeMap::new,
+                                Collectors.toList()));
+    }
+
+    private List<Group> months(List<Cell> cells) {
+        Map<YearMonth, Sums> read = by(cells, YearMonth::from);
+        List<Group> months = new ArrayList<>();
+        by(cells.stream().filter(cell -> !rows.isBefore(cell)).toList(), YearMonth::from)
+                .forEach((month, sums) -> months.add(new Group(
+                        name(month, source.language()),
+                        sums,
+                        rows.isComparable(month) ? read.getOrDefault(month.minusMonths(1), Sums.NONE) : Sums.NONE)));
+        cells.stream()
+                .filter(cell -> cell.day().isEmpty())
+                .map(Cell::sums)
+                .reduce(Sums::plus)
+                .ifPresent(undated -> months.add(new Group(said(Message.of("totals.undated")), undated, Sums.NONE)));
+        return months;
+    }
+
+    static String name(YearMonth month, String language) {
+        return DateTimeFormatter.ofPattern("LLLL uuuu", Locale.forLanguageTag(language))
+                .format(month);
+    }
+
+    private static <T extends Comparable<? super T>> NavigableMap<T, Sums> by(
+            List<Cell> cells, Function<LocalDate, T> period) {
+        NavigableMap<T, Sums> sums = new TreeMap<>();
+        cells.forEach(cell -> cell.day().map(period).ifPresent(key -> sums.merge(key, cell.sums(), Sums::plus)));
+        return sums;
+    }
+
+    private Group group(String name, List<Cell> cells) {
+        Map<Boolean, Sums> sums = cells.stream().collect(Collectors.toMap(rows::isBefore, Cell::sums, Sums::plus));
+        return new Group(name, sums.getOrDefault(false, Sums.NONE), sums.getOrDefault(true, Sums.NONE));
+    }
+
+    /** The largest first, and one row for the rest, so that each table has the same total. */
+    private List<Row> ranked(List<Group> groups, int limit) {
+        return detailed()
+                .flatMap(i -> {
+                    List<Group> shown = new ArrayList<>(groups.stream()
+                            .sorted(Comparator.comparing((Group group) ->
+                                            group.now().total(i).abs())
+                                    .reversed())
+                            .limit(limit)
+                            .toList());
+                    if (groups.size() > limit) {
+                        shown.add(new Group(
+                                said(Message.of("totals.others")),
+                                shown.stream().map(Group::now).reduce(all.now(), Sums::minus),
+                                shown.stream().map(Group::before).reduce(all.before(), Sums::minus)));
+                    }
+                    return shown.stream().map(group -> row(i, "", group));
+                })
+                .toList();
+    }
+
+    private List<Row> table(String sender, List<Group> groups) {
+        return detailed()
+                .flatMap(i -> groups.stream().map(group -> row(i, sender, group)))
+                .toList();
+    }
+
+    private Stream<Integer> detailed() {
+        return IntStream.range(0, Math.min(MAX_DETAILED, rows.measures())).boxed();
+    }
+
+    private Row row(int column, String sender, Group group) {
+        BigDecimal total = group.now().total(column);
+        BigDecimal before = group.before().total(column);
+        return RowFactory.create(
+                column + 1,
+                digits[column],
+                group.name(),
+                sender,
+                group.now().rows(),
+                total,
+                percent(total, all.now().total(column)),
+                group.before().rows() == 0 ? null : before,
+                percent(total.subtract(before), before.abs()));
+    }
+
+    private static @Nullable BigDecimal percent(BigDecimal part, BigDecimal whole) {
+        return whole.signum() == 0 ? null : part.movePointRight(2).divide(whole, MAX_DIGITS, RoundingMode.DOWN);
+    }
+
+    private String said(Message message) {
+        return message.in(source.language());
+    }
+}

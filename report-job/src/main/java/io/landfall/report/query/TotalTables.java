@@ -1,0 +1,76 @@
+package io.landfall.report.query;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Row;
+import org.apache.spark.sql.RowFactory;
+import org.apache.spark.sql.SparkSession;
+import org.apache.spark.sql.types.StructType;
+import org.jspecify.annotations.Nullable;
+
+/** The tables with a report's totals and sources, each calculated when a form first reads it. docs/table-totals.md describes them. */
+final class TotalTables {
+    static final List<String> NAMES = List.of(
+            "sums",
+            "sums_about",
+            "sums_by_month",
+            "sums_by_day",
+            "sums_by_sender",
+            "sums_by_sender_and_month",
+            "sums_by_category",
+            "largest_rows",
+            "averages",
+            "sources",
+            "warnings",
+            "file_senders");
+
+    private final SparkSession spark;
+    private final ReportSource source;
+    private final SummedRows rows;
+    private final Supplier<List<Row>> expected;
+    private @Nullable SumTables sums;
+
+    TotalTables(SparkSession spark, ReportSource source, ReportRows rows, Supplier<List<Row>> expected) {
+        this.spark = spark;
+        this.source = source;
+        this.rows = new SummedRows(source, rows.ofAllDays());
+        this.expected = expected;
+    }
+
+    /** The table with one of the {@link #NAMES}. */
+    Dataset<Row> named(String name) {
+        return switch (name) {
+            case "sums" -> table(SumTables.COLUMNS, sums().totals());
+            case "sums_about" -> table(SumTables.ABOUT_COLUMNS, sums().about());
+            case "sums_by_month" -> table(SumTables.COLUMNS, sums().byMonth());
+            case "sums_by_day" -> table(SumTables.COLUMNS, sums().byDay());
+            case "sums_by_sender" -> table(SumTables.COLUMNS, sums().bySender());
+            case "sums_by_sender_and_month" -> table(SumTables.COLUMNS, sums().bySenderAndMonth());
+            case "sums_by_category" -> table(SumTables.COLUMNS, sums().byCategory());
+            case "largest_rows" -> table(SumTables.LARGEST_COLUMNS, sums().largest());
+            case "averages" -> table(SumTables.AVERAGE_COLUMNS, sums().averages());
+            case "sources" -> table(SourceTables.COLUMNS, new SourceTables(source, rows).files());
+            case "warnings" -> table(SourceTables.WARNING_COLUMNS, new SourceTables(source, rows).warnings(expected));
+            case "file_senders" ->
+                table(
+                        "_file_id STRING, _sender STRING",
+                        source.sealed().stream()
+                                .map(entry -> RowFactory.create(
+                                        entry.file().fileId(), entry.sender().orElse(null)))
+                                .toList());
+            default -> throw new IllegalArgumentException("there is no table " + name);
+        };
+    }
+
+    private SumTables sums() {
+        if (sums == null) {
+            sums = new SumTables(source, rows);
+        }
+        return sums;
+    }
+
+    private Dataset<Row> table(String columns, List<Row> content) {
+        return spark.createDataFrame(content, StructType.fromDDL(columns));
+    }
+}

@@ -1,0 +1,83 @@
+package io.landfall.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.RowCounts;
+import io.landfall.report.job.ReportScope;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TableTotalsTest {
+    private static final ReportScope ALL = TestWarehouse.period("sales", Optional.empty(), Optional.empty(), "all");
+
+    @Test
+    void addsAmountsAndQuantitiesButNoPricesAndSaysWhatIsMissing(@TempDir Path folder) throws IOException {
+        OfficeSales sales = new OfficeSales(folder);
+        sales.warehouse()
+                .enter(TestWarehouse.file("sales", "bad.csv", 1), LedgerEntry.Status.FAILED, RowCounts.NONE, Map.of());
+
+        assertThat(sales.report(ALL))
+                .containsSequence("Amount|4,507.60", "Quantity|47", "Numbers that are not added up")
+                .contains("Price|7.50|71.50|100.01")
+                .containsSequence(
+                        "February 2026|3|2,000.10|44.4|–",
+                        "March 2026|1|2,500.00|55.5|+25.0",
+                        "Without a date|1|7.50|0.2|–",
+                        "Total|5|4,507.60|100.0|")
+                .containsSequence("North|3|3,600.10|79.9", "South|2|907.50|20.1")
+                .contains("North|March 2026|1|2,500.00|+127.3")
+                .containsSequence("Tea|3|4,400.10|97.6", "Jam|1|100.00|2.2", "Not given|1|7.50|0.2")
+                .contains("north-03.csv|North|1|2|0")
+                .containsSequence(
+                        "No file for March 2026: South.",
+                        "«bad.csv» is not counted: it is empty",
+                        "«north-03.csv»: 2 rejected rows are not counted.");
+    }
+
+    @Test
+    void comparesAMonthWithTheOneBeforeInTheLanguageOfTheDataset(@TempDir Path folder) throws IOException {
+        OfficeSales sales = new OfficeSales(folder);
+        sales.contract(OfficeSales.CONTRACT.replace("language: en", "language: ru"));
+
+        assertThat(sales.report(TestWarehouse.period(
+                        "sales",
+                        Optional.of(LocalDate.of(2026, 3, 1)),
+                        Optional.of(LocalDate.of(2026, 3, 31)),
+                        "march")))
+                .contains(
+                        "Предыдущий период: 01.02.2026 – 28.02.2026",
+                        "Amount|2 500,00|2 000,10|+25,0",
+                        "South|0|0,00|0,0|900,00|−100,0",
+                        "Tea|1|2 500,00|100,0|1 900,10|+31,6",
+                        "Нет файла за март 2026: South.")
+                .noneMatch(line -> line.contains("-02.csv"));
+    }
+
+    @Test
+    void keepsTheTotalWithManyCategoriesAndCountsRowsIfNothingAddsUp(@TempDir Path folder) throws IOException {
+        OfficeSales sales = new OfficeSales(folder);
+        FileRef many = sales.send(
+                "many.csv",
+                "South",
+                0,
+                IntStream.rangeClosed(1, 40)
+                        .mapToObj(i -> "'2026-03-02', 'P" + i + "', 1, " + i)
+                        .toArray(String[]::new));
+        assertThat(sales.report(new ReportScope.FileReport(many)))
+                .containsSequence("P11|1|11.00|1.3", "All others|10|55.00|6.7", "Total|40|820.00|100.0")
+                .containsSequence("Date|Product|From|Amount", "2026-03-02|P40|South|40.00")
+                .contains("There are none.");
+
+        sales.contract(
+                OfficeSales.CONTRACT.replace("category: product", "sums: []").replace("columns: {time: day},", ""));
+        assertThat(sales.report(ALL)).contains("Rows|45", "South|42|42|93.3").doesNotContain("By month");
+    }
+}

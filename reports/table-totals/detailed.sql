@@ -1,0 +1,2 @@
+-- The columns that get a chapter.
+SELECT sum_no FROM sums_by_month UNION ALL SELECT sum_no FROM sums_by_sender UNION ALL SELECT sum_no FROM sums_by_category
