@@ -38,7 +38,7 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.test.junit5.MiniClusterExtension;
 
 /** The whole graph on a mini cluster and a real HDFS, with an inbox to drop files into and a ledger to look at. */
-final class RunningJob implements AutoCloseable {
+public final class RunningJob implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
 
     private final Path folder;
@@ -187,7 +187,7 @@ final class RunningJob implements AutoCloseable {
     }
 
     /** Waits until something holds; says what happened last if it doesn't. */
-    static void await(String what, Callable<Boolean> condition) throws Exception {
+    public static void await(String what, Callable<Boolean> condition) throws Exception {
         Instant deadline = Instant.now().plus(DEADLINE);
         while (!condition.call()) {
             Optional<StageEvent> last = CollectedEvents.all().stream().reduce((one, other) -> other);

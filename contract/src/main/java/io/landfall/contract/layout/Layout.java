@@ -38,6 +38,9 @@ public final class Layout {
     /** Folder of rows that people look at now, a folder for each dataset. */
     public static final String SHOWN = "control/shown";
 
+    /** Folder of temporary copies of files that have not settled yet. */
+    public static final String SETTLING = "control/settling";
+
     /** Folder of the records of withdrawn files, a folder for each dataset. */
     public static final String WITHDRAWN = "control/withdrawn";
 

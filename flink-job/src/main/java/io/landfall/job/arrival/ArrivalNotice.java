@@ -15,6 +15,7 @@ import java.util.Optional;
 @JsonSubTypes({
     @JsonSubTypes.Type(value = ArrivalNotice.SettledFile.class, name = "settled"),
     @JsonSubTypes.Type(value = ArrivalNotice.SettledFiles.class, name = "together"),
+    @JsonSubTypes.Type(value = ArrivalNotice.SettlingFile.class, name = "settling"),
     @JsonSubTypes.Type(value = ArrivalNotice.UnknownFile.class, name = "unknown"),
     @JsonSubTypes.Type(value = ArrivalNotice.WaitingFile.class, name = "waiting"),
     @JsonSubTypes.Type(value = ArrivalNotice.ContractsSeen.class, name = "contracts"),
@@ -168,6 +169,15 @@ public sealed interface ArrivalNotice extends Serializable {
         /** Takes the English text from the message. */
         public MountSeen(MountState state, Message detail, Instant seenAt) {
             this(state, detail.english(), seenAt, detail);
+        }
+    }
+
+    /** A hint that a large file has appeared or changed, and will be a {@link SettledFile} if it stays as it is. */
+    record SettlingFile(String dataset, String contract, String name, long bytes, Instant modified)
+            implements ArrivalNotice {
+        @Override
+        public String about() {
+            return dataset;
         }
     }
 }

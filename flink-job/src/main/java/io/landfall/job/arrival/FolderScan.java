@@ -29,6 +29,7 @@ final class FolderScan {
     private final FolderRules rules;
     private final InboxMemory memory;
     private final String dataset;
+    private final long begun;
     private boolean complete = true;
 
     FolderScan(InboxScan scan, FolderRules rules) {
@@ -36,6 +37,7 @@ final class FolderScan {
         this.rules = rules;
         this.memory = scan.memory();
         this.dataset = rules.dataset();
+        this.begun = scan.now();
     }
 
     /**
@@ -138,6 +140,7 @@ final class FolderScan {
                 memory.put(dataset, found.key(), anew(KnownFileState.SETTLING)); // its contract now matches it
                 return;
             }
+            hintIfLarge(found);
             if (!isReported(known) && KnownFileState.reason(known) != 0) {
                 scan.waits(known);
             }
@@ -146,6 +149,22 @@ final class FolderScan {
             } else if (!isReported(known) && scan.isSettled(known) && scan.isDue(known) && toCheck < CHECKED_AT_ONCE) {
                 toCheck++;
                 data.add(found);
+            }
+        }
+
+        private void hintIfLarge(Found found) {
+            boolean isNew = KnownFileState.state(found.known()) == KnownFileState.SETTLING
+                    && KnownFileState.since(found.known()) >= begun;
+            if (isNew
+                    && found.entry().bytes() > FormUnits.MOST_FILE_BYTES
+                    && !scan.isSettled(found.known())
+                    && !rules.isFull()) {
+                memory.hint(new ArrivalNotice.SettlingFile(
+                        dataset,
+                        rules.contract(),
+                        found.path(),
+                        found.entry().bytes(),
+                        InboxScan.modified(found.entry())));
             }
         }
 

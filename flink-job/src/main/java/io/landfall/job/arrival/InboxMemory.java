@@ -88,6 +88,13 @@ final class InboxMemory {
         notices.add(notice);
     }
 
+    /** Adds a notice that may be lost or repeated, if there is room. */
+    synchronized void hint(ArrivalNotice notice) {
+        if (hasRoom()) {
+            notices.add(notice);
+        }
+    }
+
     /** Takes all notices. They count as waiting until {@link #handedOut} is called. */
     synchronized List<ArrivalNotice> take() {
         List<ArrivalNotice> taken = new ArrayList<>(notices);

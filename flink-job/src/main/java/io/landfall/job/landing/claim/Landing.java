@@ -20,6 +20,7 @@ import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.ClaimedFile;
 import io.landfall.job.landing.copy.ClearInbox;
+import io.landfall.job.landing.copy.CopyEarly;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,9 +39,16 @@ public final class Landing {
         return new BlockingAsyncFunction<>(settings, CLAIMS_AT_ONCE, hdfs -> {
             ClaimFiles files = new ClaimFiles(hdfs);
             DatasetsEvent datasets = new DatasetsEvent(hdfs);
-            return notice -> notice instanceof ContractsSeen seen
-                    ? List.of(new Claims(List.of(), List.of(datasets.event(seen.number()))))
-                    : List.of(claim(files, notice, settings.inbox()));
+            CopyEarly early = new CopyEarly(settings, hdfs);
+            return notice -> {
+                if (notice instanceof ArrivalNotice.SettlingFile file) {
+                    early.offer(file);
+                    return List.of();
+                }
+                return notice instanceof ContractsSeen seen
+                        ? List.of(new Claims(List.of(), List.of(datasets.event(seen.number()))))
+                        : List.of(claim(files, notice, settings.inbox()));
+            };
         });
     }
 

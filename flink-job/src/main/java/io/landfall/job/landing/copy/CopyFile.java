@@ -89,7 +89,7 @@ public final class CopyFile {
                 : Optional.empty();
     }
 
-    private static int read(InputStream in, byte[] block) throws MountException {
+    static int read(InputStream in, byte[] block) throws MountException {
         try {
             return in.readNBytes(block, 0, block.length);
         } catch (IOException e) {

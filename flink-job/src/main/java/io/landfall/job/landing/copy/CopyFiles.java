@@ -10,6 +10,7 @@ import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.RowDigest;
 import io.landfall.engine.inspection.ScanInPassing;
+import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
@@ -95,6 +96,11 @@ public final class CopyFiles {
         boolean md5 = file.checksum().filter(sum -> sum.startsWith("md5:")).isPresent();
         Optional<CopyFile.Copy<ScanInPassing>> made;
         try {
+            Optional<EarlyCopy> early =
+                    md5 ? Optional.empty() : EarlyCopy.take(hdfs, inputs, claim.contract(), input(file));
+            if (early.isPresent()) {
+                return adopt(early.get(), claim, folder);
+            }
             made = copy.copy(
                     input(file),
                     md5,
@@ -107,18 +113,34 @@ public final class CopyFiles {
             return nothing(CopiedFile.refused(file, "changed", CHANGED));
         }
         CopyFile.Copy<ScanInPassing> copied = made.get();
+        return unnamed(seen(file, copied.sha256(), copied.md5(), copied.witness()), copied.temporary(), folder);
+    }
+
+    private RawCopies adopt(EarlyCopy early, Claim claim, String folder) throws IOException {
+        ClaimedFile file = claim.files().get(0);
+        org.apache.hadoop.fs.Path temporary =
+                hdfs.temporary(RawCopy.single(folder).path());
+        hdfs.move(early.path(), folder + "/" + temporary.getName());
+        Optional<Inspection> inspection =
+                early.inspection().filter(any -> early.answers().equals(claim.answersFor(file)));
+        return unnamed(
+                new CopiedFile(file, early.sha256(), Optional.empty(), inspection, Optional.empty(), List.of()),
+                temporary,
+                folder);
+    }
+
+    /** A copy that gets its name if it is kept. */
+    private RawCopies unnamed(CopiedFile file, org.apache.hadoop.fs.Path temporary, String folder) {
+        RawCopy place = RawCopy.single(folder);
         RawCopies.Keeper keeper = kept -> {
             if (kept.isEmpty()) {
-                hdfs.delete(copied.temporary());
+                hdfs.delete(temporary);
                 return Map.of();
             }
-            hdfs.publish(copied.temporary(), place.path());
+            hdfs.publish(temporary, place.path());
             return Map.of(file.file().key(), place);
         };
-        return new RawCopies(
-                List.of(seen(file, copied.sha256(), copied.md5(), copied.witness())),
-                Optional.of(new RawCopy(folder + "/" + copied.temporary().getName(), 0)),
-                keeper);
+        return new RawCopies(List.of(file), Optional.of(new RawCopy(folder + "/" + temporary.getName(), 0)), keeper);
     }
 
     private static RawCopies nothing(CopiedFile file) {
