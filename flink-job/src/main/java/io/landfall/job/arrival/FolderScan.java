@@ -158,7 +158,7 @@ final class FolderScan {
             if (isNew
                     && found.entry().bytes() > FormUnits.MOST_FILE_BYTES
                     && !scan.isSettled(found.known())
-                    && !rules.isFull()) {
+                    && rules.space() == FolderRules.Space.ENOUGH) {
                 memory.hint(new ArrivalNotice.SettlingFile(
                         dataset,
                         rules.contract(),
