@@ -2,6 +2,8 @@ package io.landfall.contract.message;
 
 import io.landfall.contract.text.Notation;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +28,7 @@ final class Template {
             Pattern.compile("\\{([a-z][A-Za-z0-9]*)(?::([^{}]*)|\\|([^{}]*)|(,number|,value))?}");
 
     private final Language language;
+    private final Set<String> names = new HashSet<>();
     private final List<Placeholder> placeholders = new ArrayList<>();
     private final String end;
 
@@ -43,6 +46,7 @@ final class Template {
                         found.group() + " needs " + language.pluralForms() + " forms in: " + text);
             }
             String separator = Objects.requireNonNullElse(found.group(2), ", ");
+            names.add(found.group(1));
             placeholders.add(new Placeholder(
                     text.substring(from, found.start()),
                     found.group(1),
@@ -56,7 +60,7 @@ final class Template {
 
     /** Names of the values that it needs. */
     Set<String> names() {
-        return placeholders.stream().map(Placeholder::name).collect(Collectors.toSet());
+        return Collections.unmodifiableSet(names);
     }
 
     /** The sentence. A missing value is shown as its placeholder: a faulty message must not hide what it reports. */
