@@ -236,17 +236,15 @@ public final class Ledger {
 
     /** The entries in lines that hold a text. */
     private static List<LedgerEntry> read(String path, byte[] lines, String text) {
-        byte[] wanted = text.getBytes(StandardCharsets.US_ASCII);
+        // One character for each byte: the search of strings is much faster than a loop over bytes.
+        String all = new String(lines, StandardCharsets.ISO_8859_1);
         List<LedgerEntry> entries = new ArrayList<>();
-        int start = 0;
-        for (int end = 0; end < lines.length; end++) {
-            if (lines[end] == '\n' || end == lines.length - 1) {
-                byte[] line = Arrays.copyOfRange(lines, start, lines[end] == '\n' ? end : end + 1);
-                if (wanted.length == 0 || new String(line, StandardCharsets.ISO_8859_1).contains(text)) {
-                    entries.add(read(path, line));
-                }
-                start = end + 1;
-            }
+        int found = all.indexOf(text);
+        while (found >= 0 && found < lines.length) {
+            int lineEnd = all.indexOf('\n', found);
+            int end = lineEnd < 0 ? lines.length : lineEnd;
+            entries.add(read(path, Arrays.copyOfRange(lines, all.lastIndexOf('\n', found - 1) + 1, end)));
+            found = all.indexOf(text, end + 1);
         }
         return entries;
     }

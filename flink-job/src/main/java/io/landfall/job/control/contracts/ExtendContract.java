@@ -109,7 +109,7 @@ public final class ExtendContract implements Handler {
                 headers,
                 hdfs
                         .ledger()
-                        .newestWith(dataset, "column", other -> !Collections.disjoint(unknown(other), headers))
+                        .newestWith(dataset, "-columns\"", other -> !Collections.disjoint(unknown(other), headers))
                         .stream()
                         .map(other -> other.file().fileId())
                         .toList());
