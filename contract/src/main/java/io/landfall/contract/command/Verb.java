@@ -176,6 +176,12 @@ public enum Verb {
     LAND(JOB, ADMIN, Message.of("verb.land"), List.of(DATASET, LIST), List.of(), UNRECORDED),
     JANITOR(JOB, ADMIN, Message.of("verb.janitor"), List.of(), List.of(DRY_RUN, OLDER), TERMINAL),
     REPORT(REPORTS, VIEWER, Message.of("verb.report"), List.of(DATASET), List.of(FROM, TO, FILES, REVISED, REVISION)),
+    ANNOTATE(
+            REPORTS,
+            SENDER,
+            Message.of("form.verb.annotate"),
+            List.of(DATASET, FILE_ID, NAME, GENERATION, REVISION, Argument.TEXTS),
+            List.of()),
     REDEPLOY(DEPLOYER, ADMIN, Message.of("verb.redeploy"), List.of(), List.of(RELEASE), TERMINAL, CHAT, CONFIRMED),
     ROLLBACK(
             DEPLOYER,

@@ -66,13 +66,15 @@ final class ContractParser {
         Map<String, ColumnType> types = types(columns);
         List<PreprocessStep> steps =
                 PreprocessStepsParser.read(document, problems, properties.value(PREPROCESS), names, types);
+        Optional<ContractSql> allSql = ContractSqlParser.read(document, problems, properties, sql, lists);
         Optional<ReportBinding> report = ReportBindingParser.read(
                 document,
                 problems,
                 properties.value(REPORT),
                 names,
+                allSql,
                 arrival.deliveries().isPresent());
-        Optional<ContractSql> allSql = ContractSqlParser.read(document, problems, properties, sql, lists);
+
         if (allSql.isPresent()
                 && arrival.source().orElse(null) instanceof TopicSource topic
                 && topic.window().isPresent()) {

@@ -2,6 +2,8 @@ package io.landfall.contract.dataset;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The SQL of a contract, which goes over the typed rows of each file.
@@ -53,6 +55,17 @@ public record ContractSql(
      * @param demand what stands behind the number in SQL, such as {@code = 0}
      */
     public record Check(String name, String table, String query, String demand, Place place) {}
+
+    /** Whether its rows may have such a column: the SQL or one of its lists names it, or it reads other datasets. */
+    public boolean mayAdd(String column) {
+        Pattern word = Pattern.compile("(?iU)(?<!\\w)" + Pattern.quote(column) + "(?!\\w)");
+        return !datasets.isEmpty()
+                || Stream.concat(
+                                Stream.of(text),
+                                lists.values().stream()
+                                        .flatMap(list -> list.lines().limit(1)))
+                        .anyMatch(word.asPredicate());
+    }
 
     /** Whether another contract says the same, wherever in it. */
     public boolean isSame(ContractSql other) {

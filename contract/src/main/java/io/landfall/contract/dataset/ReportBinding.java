@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param when when reports are made by themselves
  * @param period the form for reports of several files, if it is another one
  * @param language of the dataset's reports, unless their form has only one
+ * @param names what things are called
  */
 public record ReportBinding(
         String form,
@@ -20,7 +21,8 @@ public record ReportBinding(
         Map<String, String> options,
         When when,
         Optional<String> period,
-        Optional<String> language) {
+        Optional<String> language,
+        ReportNames names) {
     /** The form that drafted contracts name for a table. */
     public static final String TABLE_FORM = "table-totals";
 
@@ -48,7 +50,7 @@ public record ReportBinding(
     /** In the language of the installation. */
     public ReportBinding(
             String form, Map<String, String> columns, Map<String, String> options, When when, Optional<String> period) {
-        this(form, columns, options, when, period, Optional.empty());
+        this(form, columns, options, when, period, Optional.empty(), ReportNames.NONE);
     }
 
     /** The column for a role of the form, if one is declared. */

@@ -16,7 +16,8 @@ final class ReportBindingParser {
     /**
      * Parses the binding at a pointer.
      *
-     * @param names of all columns
+     * @param names of the declared columns
+     * @param sql may add others
      * @param hasDeliveries whether the contract says which files are expected
      */
     static Optional<ReportBinding> read(
@@ -24,6 +25,7 @@ final class ReportBindingParser {
             ContractProblems problems,
             JsonPointer place,
             Set<String> names,
+            Optional<ContractSql> sql,
             boolean hasDeliveries) {
         if (document.at(place).isMissingNode()) {
             return Optional.empty();
@@ -42,14 +44,16 @@ final class ReportBindingParser {
                         onDelivery,
                         schedule(document, problems, place.appendProperty("schedule"))),
                 document.text(place.appendProperty("period")),
-                document.text(place.appendProperty("language")));
+                document.text(place.appendProperty("language")),
+                ReportNames.read(document.at(place)));
         if (!binding.form().matches("[a-z][a-z0-9-]*")) {
             problems.value(
                     place.appendProperty("form"),
                     MessageExcerpt.quoted(binding.form()) + " is not a form; a form is a folder in reports/");
         }
         binding.columns().forEach((role, column) -> {
-            if (!names.contains(column)) {
+            if (!names.contains(column)
+                    && sql.filter(given -> given.mayAdd(column)).isEmpty()) {
                 problems.value(
                         place.appendProperty("columns").appendProperty(role),
                         MessageExcerpt.quoted(column) + " is not a column of this contract"

@@ -375,7 +375,10 @@ public sealed interface EventData {
             String fileName,
             int revision,
             List<Document> documents,
-            Optional<String> commandId)
+            Optional<String> commandId,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<ReportField> fields)
             implements EventData {
 
         /** Begins the ids of commands that ask for reports because it is time, and not because a person wants them. */
@@ -391,6 +394,23 @@ public sealed interface EventData {
         public ReportReady {
             title = UntrustedText.message(title);
             fileName = UntrustedText.message(fileName);
+            fields = List.copyOf(fields);
+        }
+
+        /** A report without fields. */
+        public ReportReady(
+                String reportId,
+                String dataset,
+                String form,
+                Optional<FileRef> file,
+                LocalDate from,
+                LocalDate to,
+                String title,
+                String fileName,
+                int revision,
+                List<Document> documents,
+                Optional<String> commandId) {
+            this(reportId, dataset, form, file, from, to, title, fileName, revision, documents, commandId, List.of());
         }
     }
 

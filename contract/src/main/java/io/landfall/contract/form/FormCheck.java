@@ -13,14 +13,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Compares what a contract says of its report with what the form needs. */
 public final class FormCheck {
     private final FormFolder form;
     private final DatasetContract contract;
+    private final Predicate<String> mayBeAdded;
     private final List<String> problems = new ArrayList<>();
 
-    private FormCheck(FormFolder form, DatasetContract contract) {
+    private FormCheck(FormFolder form, DatasetContract contract, Predicate<String> mayBeAdded) {
+        this.mayBeAdded = mayBeAdded;
         this.form = form;
         this.contract = contract;
     }
@@ -36,7 +39,21 @@ public final class FormCheck {
 
     /** What is wrong, each with its place below {@code landfall.report}. */
     public static List<String> problems(FormFolder form, DatasetContract contract, ReportBinding binding) {
-        FormCheck check = new FormCheck(form, contract);
+        return problems(
+                new FormCheck(
+                        form,
+                        contract,
+                        name -> contract.sql().filter(sql -> sql.mayAdd(name)).isPresent()),
+                binding);
+    }
+
+    /** The same for a contract that lists the columns which its SQL has added. */
+    public static List<String> problemsWithStoredColumns(
+            FormFolder form, DatasetContract contract, ReportBinding binding) {
+        return problems(new FormCheck(form, contract, name -> false), binding);
+    }
+
+    private static List<String> problems(FormCheck check, ReportBinding binding) {
         check.columns(binding.columns());
         check.options(binding.options());
         return check.problems;
@@ -85,8 +102,13 @@ public final class FormCheck {
                 .filter(candidate -> candidate.name().equals(name))
                 .findFirst();
         if (column.isEmpty()) {
-            problem(place, "the contract has no column " + name);
-        } else if (!fits(kind, column.get().type())) {
+            if (!mayBeAdded.test(name)) {
+                problem(place, "the contract has no column " + name);
+            }
+        } else if (!fits(kind, column.get().type())
+                && !(place.equals("columns.time")
+                        && kind == Kind.TIME
+                        && column.get().type() instanceof ColumnType.Time)) {
             problem(place, name + " must be " + kind.words());
         }
     }

@@ -1,7 +1,9 @@
 package io.landfall.contract.form;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a form's {@code form.yaml} says.
@@ -13,6 +15,8 @@ import java.util.Map;
  * @param options what a contract may choose
  * @param formats patterns for numbers and times, by the name of a column alone or with its query
  * @param charts by name
+ * @param fields texts that come with a file or are typed, by name
+ * @param outbox what the documents are called there
  */
 public record FormFile(
         LocalText title,
@@ -21,7 +25,39 @@ public record FormFile(
         Map<String, Role> columns,
         Map<String, Option> options,
         Map<String, String> formats,
-        Map<String, ChartFile> charts) {
+        Map<String, ChartFile> charts,
+        Map<String, Field> fields,
+        @Nullable OutboxName outbox) {
+
+    /** A form without fields. */
+    public FormFile(
+            LocalText title,
+            LocalText fileName,
+            String language,
+            Map<String, Role> columns,
+            Map<String, Option> options,
+            Map<String, String> formats,
+            Map<String, ChartFile> charts) {
+        this(title, fileName, language, columns, options, formats, charts, Map.of(), OutboxName.ID);
+    }
+
+    /**
+     * A text that a companion gives, or a person types.
+     *
+     * @param title what the page calls it
+     * @param keys what companions may call it, beside its name
+     */
+    public record Field(LocalText title, List<String> keys) {}
+
+    /** What documents are called in the outbox. */
+    public enum OutboxName {
+        /** By dataset, days and id. */
+        @JsonProperty("id")
+        ID,
+        /** As in chats and downloads. */
+        @JsonProperty("fileName")
+        FILE_NAME
+    }
 
     /**
      * A column that a contract names for the form.

@@ -15,13 +15,14 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * A report form, as people write it: a folder with {@code form.yaml}, Word templates, and a query in each {@code .sql}
+ * A report form, as people write it: a folder with {@code form.yaml}, Word or Excel templates, and a query in each {@code .sql}
  * file.
  *
  * @param folder where it is
@@ -100,6 +101,14 @@ public record FormFolder(Path folder, FormFile file, Map<String, String> queries
     public Path template(String language) {
         Path own = folder.resolve("template." + language + ".docx");
         return Files.isRegularFile(own) ? own : folder.resolve("template.docx");
+    }
+
+    /** The Excel template for a language: {@code template.ru.xlsx}, or else {@code template.xlsx}. */
+    public Optional<Path> workbook(String language) {
+        return Stream.of("template." + language + ".xlsx", "template.xlsx")
+                .map(folder::resolve)
+                .filter(Files::isRegularFile)
+                .findFirst();
     }
 
     private static FormFile parse(Path file) throws IOException {
