@@ -1,6 +1,7 @@
 package io.landfall.report;
 
 import io.landfall.contract.json.Json;
+import io.landfall.report.outbox.DocumentNames;
 import io.landfall.report.outbox.ReportRecord;
 import io.landfall.report.query.Provenance;
 import io.landfall.report.query.Provenance.Input;
@@ -122,6 +123,7 @@ final class DiffReports implements Callable<Integer> {
     private static Map<String, String> cells(Path workbook) throws IOException {
         Map<String, String> cells = new TreeMap<>();
         DataFormatter formatter = new DataFormatter();
+        formatter.setUseCachedValuesForFormulaCells(true);
         try (InputStream stream = Files.newInputStream(workbook);
                 XSSFWorkbook read = new XSSFWorkbook(stream)) {
             for (Sheet sheet : read) {
@@ -138,8 +140,9 @@ final class DiffReports implements Callable<Integer> {
     }
 
     /** The document of another kind of the same report. */
-    private static Path beside(Path document, String kind) {
-        String name = String.valueOf(document.getFileName());
-        return document.resolveSibling(name.replaceFirst("\\.[a-z]+$", "") + "." + kind);
+    private static Path beside(Path document, String kind) throws IOException {
+        String name = String.valueOf(document.getFileName()).replaceFirst("\\.[a-z]+$", "");
+        DocumentNames names = new DocumentNames(document.resolveSibling(""));
+        return document.resolveSibling((kind.equals("json") ? names.recordOf(name) : name) + "." + kind);
     }
 }

@@ -4,13 +4,14 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.report.excel.ExcelTemplate;
 import io.landfall.report.form.ReportRefusedException;
+import io.landfall.report.job.FilledForm;
 import io.landfall.report.query.Extent;
 import io.landfall.report.query.FormQueries;
 import io.landfall.report.query.QueryFailure;
 import io.landfall.report.query.ReportSource;
 import io.landfall.report.template.TemplateCheck;
-import io.landfall.report.template.WordReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,12 +28,14 @@ final class FormTrial {
     private final FormFolder form;
     private final DatasetContract contract;
     private final ReportBinding binding;
+    private final AssumedColumns assumed;
 
     FormTrial(SparkSession spark, FormFolder form, DatasetContract contract, ReportBinding binding) {
         this.spark = spark;
         this.form = form;
         this.contract = contract;
         this.binding = binding;
+        this.assumed = new AssumedColumns(form, contract, binding);
     }
 
     /**
@@ -58,7 +61,7 @@ final class FormTrial {
     }
 
     private Findings run(org.apache.hadoop.fs.Path root) throws IOException {
-        ReportSource sample = source(List.of(SampleFile.write(spark, root, contract)));
+        ReportSource sample = source(List.of(SampleFile.write(spark, root, contract, assumed.values())));
         FormQueries queries = new FormQueries(spark, root, sample);
         FormQueries withoutRows = new FormQueries(spark, root, source(List.of()));
         List<String> mistakes = new ArrayList<>();
@@ -68,18 +71,23 @@ final class FormTrial {
             try {
                 queries.run(query);
             } catch (ReportRefusedException e) {
-                boolean isDoubtful = QueryFailure.dependsOnValues(e) && succeeds(withoutRows, query);
+                if (assumed.learnFrom(e)) {
+                    return run(root);
+                }
+                boolean isDoubtful = QueryFailure.dependsOnValues(e)
+                        && (!assumed.values().isEmpty() || succeeds(withoutRows, query));
                 (isDoubtful ? warnings : mistakes).add(String.valueOf(e.getMessage()));
                 fits &= !(e.getCause() instanceof AnalysisException);
             }
         }
         if (mistakes.isEmpty()) { // or each would be named again for each place that needs the query
-            mistakes.addAll(templateMistakes(warnings.isEmpty() ? queries : withoutRows));
+            mistakes.addAll(
+                    templateMistakes(warnings.isEmpty() || !assumed.values().isEmpty() ? queries : withoutRows));
             fits = mistakes.isEmpty();
         }
         if (mistakes.isEmpty() && warnings.isEmpty()) {
             try {
-                WordReport.of(sample, queries).close();
+                FilledForm.of(sample, queries).close();
             } catch (ReportRefusedException e) {
                 (QueryFailure.dependsOnValues(e) ? warnings : mistakes).add(String.valueOf(e.getMessage()));
             }
@@ -104,12 +112,17 @@ final class FormTrial {
     private List<String> templateMistakes(FormQueries queries) throws IOException {
         List<String> mistakes = new ArrayList<>();
         try (Stream<Path> files = Files.list(form.folder())) {
-            for (Path template : files.filter(file -> file.toString().endsWith(".docx"))
+            for (Path template : files.filter(file -> file.toString().endsWith(".docx")
+                            || String.valueOf(file.getFileName()).matches("template(\\.\\w+)?\\.xlsx"))
                     .filter(file -> !FormFolder.isTemporary(file))
                     .sorted()
                     .toList()) {
-                mistakes.addAll(TemplateCheck.problems(
-                        template, query -> List.of(queries.view(query).columns()), queries::chart));
+                TemplateCheck.Columns columns =
+                        query -> List.of(queries.view(query).columns());
+                mistakes.addAll(
+                        template.toString().endsWith(".xlsx")
+                                ? ExcelTemplate.problems(template, columns, queries::chart)
+                                : TemplateCheck.problems(template, columns, queries::chart));
             }
         }
         return mistakes;

@@ -11,7 +11,9 @@ import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
 import io.landfall.report.font.Typeface;
 import io.landfall.report.form.ReportRefusedException;
+import io.landfall.report.job.FilledForm;
 import io.landfall.report.ledger.CountingFiles;
+import io.landfall.report.outbox.Outbox;
 import io.landfall.report.pdf.LibreOffice;
 import io.landfall.report.pdf.PdfPages;
 import io.landfall.report.query.Extent;
@@ -31,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.spark.sql.SparkSession;
@@ -65,7 +68,10 @@ final class PreviewForm implements Callable<Integer> {
     @Option(names = "--language", description = "en or ru (default: that of the form, or LANDFALL_LANGUAGE).")
     private Optional<String> language = Optional.empty();
 
-    @Option(names = "--out", paramLabel = "file", description = "The document (default: <form>.docx in this folder).")
+    @Option(
+            names = "--out",
+            paramLabel = "file",
+            description = "The document (default: <form>.docx or .xlsx in this folder).")
     private Optional<Path> out = Optional.empty();
 
     @Option(names = "--once", description = "End after the first document.")
@@ -105,22 +111,35 @@ final class PreviewForm implements Callable<Integer> {
             ReportSource source = source(spark, settings, FormFolder.read(forms, form));
             FormQueries queries =
                     new FormQueries(spark, new org.apache.hadoop.fs.Path(settings.uri(Setting.HDFS)), source);
-            try (WordReport report = WordReport.of(source, queries)) {
-                write(report, target);
-                say(target + " after %.1f s".formatted((System.nanoTime() - begin) / 1e9));
-                Path pdf = Path.of(target.toString().replaceFirst("\\.docx$", "") + ".pdf");
-                boolean isPrinted = print(target, pdf);
-                if (report.hasContents()) {
-                    report.completeContents(isPrinted ? PdfPages.of(pdf) : List.of());
-                    write(report, target);
+            try (FilledForm filled = FilledForm.of(source, queries)) {
+                Consumer<Path> done = path -> say(path + " after %.1f s".formatted((System.nanoTime() - begin) / 1e9));
+                String stem = target.toString().replaceFirst("\\.(docx|xlsx)$", "");
+                Path document = Path.of(stem + ".xlsx");
+                if (source.form().workbook(source.language()).isPresent()) {
+                    write(filled.workbook(), document);
+                    done.accept(document);
+                }
+                if (filled.word().isPresent()) {
+                    document = target.equals(document) ? Path.of(stem + ".docx") : target;
+                    write(filled.word().get()::write, document);
+                    done.accept(document);
+                }
+                Path pdf = Path.of(stem + ".pdf");
+                boolean isPrinted = print(document, source.language(), pdf);
+                if (filled.word().filter(WordReport::hasContents).isPresent()) {
+                    filled.word().get().completeContents(isPrinted ? PdfPages.of(pdf) : List.of());
+                    write(filled.word().get()::write, document);
                 }
                 if (isPrinted) {
-                    say(pdf + " after %.1f s".formatted((System.nanoTime() - begin) / 1e9));
+                    done.accept(pdf);
                 }
             }
             return true;
         } catch (ReportRefusedException | InvalidFormException e) {
             say(String.valueOf(e.getMessage()));
+            return false;
+        } catch (LibreOffice.NotPrintedException e) {
+            say(e.getMessage() + "; " + LibreOffice.REMEDY);
             return false;
         } catch (ConnectException e) {
             say(settings.uri(Setting.HDFS) + " does not answer; start Landfall with ./landfall up");
@@ -128,18 +147,18 @@ final class PreviewForm implements Callable<Integer> {
         }
     }
 
-    private static void write(WordReport report, Path target) throws IOException {
+    private static void write(Outbox.Content content, Path target) throws IOException {
         try (OutputStream document = Files.newOutputStream(target)) {
-            report.write(document);
+            content.writeTo(document);
         }
     }
 
-    private static boolean print(Path document, Path pdf) throws IOException {
+    private static boolean print(Path document, String language, Path pdf) throws IOException {
         Optional<LibreOffice> printer = LibreOffice.installed();
         if (printer.isPresent()) {
             try (LibreOffice office = printer.get();
                     OutputStream printed = Files.newOutputStream(pdf)) {
-                office.print(document, printed);
+                office.print(document, language, printed);
             }
         }
         return printer.isPresent();
@@ -170,6 +189,7 @@ final class PreviewForm implements Callable<Integer> {
                 List.of(entry),
                 Extent.ALL,
                 language.or(() -> Optional.of(form.file().language()).filter(text -> !text.isEmpty()))
+                        .or(declared::language)
                         .orElse(settings.text(Setting.LANGUAGE)));
     }
 

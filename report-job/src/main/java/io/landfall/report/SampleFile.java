@@ -36,10 +36,18 @@ final class SampleFile {
 
     /** Writes the rows below a root as if they had been sealed, in the place of earlier ones. */
     static LedgerEntry write(SparkSession spark, Path root, DatasetContract contract) throws IOException {
+        return write(spark, root, contract, Map.of());
+    }
+
+    /** The same with further columns. */
+    static LedgerEntry write(
+            SparkSession spark, Path root, DatasetContract contract, Map<String, org.apache.spark.sql.Column> further)
+            throws IOException {
         FileRef file = new FileRef(contract.dataset(), "0".repeat(16), 1, "sample.csv");
         Path folder = new Path(root, FOLDER);
         spark.range(0, ROWS, 1, 1)
                 .select(columns(contract, file))
+                .withColumns(further)
                 .write()
                 .mode(SaveMode.Overwrite)
                 .parquet(folder.toString());

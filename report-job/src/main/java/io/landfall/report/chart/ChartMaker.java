@@ -17,6 +17,7 @@ import io.landfall.report.query.ResultTable;
 import io.landfall.report.query.Results;
 import io.landfall.report.query.Scope;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -37,9 +38,11 @@ public final class ChartMaker {
     private static final double DAY_MILLIS = 86_400_000;
 
     private final String language;
+    private final boolean hasDates;
 
-    /** Makes charts in a language. */
-    public ChartMaker(String language) {
+    /** Makes charts in a language, of times with or without dates. */
+    public ChartMaker(String language, boolean hasDates) {
+        this.hasDates = hasDates;
         this.language = language;
     }
 
@@ -75,7 +78,7 @@ public final class ChartMaker {
                     title,
                     xTitle,
                     title,
-                    elapsed ? Clock.ELAPSED : Clock.CALENDAR,
+                    elapsed || !hasDates ? Clock.ELAPSED : Clock.CALENDAR,
                     traces(file, points, own, start, title),
                     bands(file, scope, start),
                     limits(file, scope),
@@ -259,6 +262,9 @@ public final class ChartMaker {
     }
 
     private static double millis(@Nullable Object time) {
+        if (time instanceof Instant instant) {
+            return instant.toEpochMilli();
+        }
         if (time instanceof LocalDateTime moment) {
             return moment.toInstant(ZoneOffset.UTC).toEpochMilli();
         }

@@ -15,7 +15,10 @@ import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Font;
 import java.awt.geom.Ellipse2D;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.text.DateFormat;
+import java.text.DecimalFormatSymbols;
 import java.text.NumberFormat;
 import java.text.SimpleDateFormat;
 import java.util.Comparator;
@@ -60,6 +63,8 @@ import org.jfree.data.xy.DefaultXYDataset;
 final class ChartRenderer {
     private static final int MOST_LABELS = 12;
     private static final int MAX_DAYS_WITH_HOURS = 20;
+    private static final int MAX_MILLIS_WITH_FRACTIONS = 10_000;
+    private static final int MAX_DECIMALS = 6;
     private static final int MAX_DATE_STEPS = 5;
     private static final double DATE_MARGIN = 0.06;
     private static final double DAY_MILLIS = 86_400_000;
@@ -213,7 +218,7 @@ final class ChartRenderer {
     private void markExtremes(TimeChart chart, XYPlot plot) {
         DefaultXYDataset dots = new DefaultXYDataset();
         XYLineAndShapeRenderer renderer = new XYLineAndShapeRenderer(false, true);
-        NumberFormat number = NumberFormat.getInstance(locale);
+
         // Labels extend towards the middle: one that is cut at the edge would read as another number.
         DoubleSummaryStatistics times = chart.traces().stream()
                 .flatMap(trace -> trace.points().stream())
@@ -235,14 +240,26 @@ final class ChartRenderer {
             renderer.setSeriesShape(i, DOT);
             renderer.setSeriesVisibleInLegend(i, false);
             highest.ifPresent(point -> plot.addAnnotation(label(
-                    number.format(point.y()),
-                    point,
-                    point.x() > middle ? TextAnchor.BOTTOM_RIGHT : TextAnchor.BOTTOM_LEFT)));
-            lowest.ifPresent(point -> plot.addAnnotation(label(
-                    number.format(point.y()), point, point.x() > middle ? TextAnchor.TOP_RIGHT : TextAnchor.TOP_LEFT)));
+                    extreme(point.y()), point, point.x() > middle ? TextAnchor.BOTTOM_RIGHT : TextAnchor.BOTTOM_LEFT)));
+            lowest.ifPresent(point -> plot.addAnnotation(
+                    label(extreme(point.y()), point, point.x() > middle ? TextAnchor.TOP_RIGHT : TextAnchor.TOP_LEFT)));
         }
         plot.setDataset(1, dots);
         plot.setRenderer(1, renderer);
+    }
+
+    /** As tables write it: all digits of a measured value, and at least four of a computed one. */
+    private String extreme(double value) {
+        if (Double.isInfinite(value)) {
+            return "";
+        }
+        BigDecimal exact = BigDecimal.valueOf(value);
+        NumberFormat number = NumberFormat.getInstance(locale);
+        number.setGroupingUsed(false);
+        number.setRoundingMode(RoundingMode.HALF_UP);
+        number.setMaximumFractionDigits(
+                exact.scale() <= MAX_DECIMALS ? MAX_DECIMALS : Math.max(3, exact.scale() - exact.precision() + 4));
+        return number.format(exact);
     }
 
     private static XYTextAnnotation label(String text, Point point, TextAnchor anchor) {
@@ -296,7 +313,9 @@ final class ChartRenderer {
     private NumberAxis values(String title) {
         NumberAxis axis = new NumberAxis(title);
         look(axis);
-        axis.setNumberFormatOverride(NumberFormat.getInstance(locale));
+        NumberFormat number = NumberFormat.getInstance(locale);
+        number.setMaximumFractionDigits(MAX_DECIMALS);
+        axis.setNumberFormatOverride(number);
         return axis;
     }
 
@@ -330,7 +349,11 @@ final class ChartRenderer {
         String pattern = isOfDates || span > MAX_DAYS_WITH_HOURS * DAY_MILLIS
                 ? "yyyy-MM-dd"
                 : span > DAY_MILLIS ? "MM-dd HH:mm" : "HH:mm:ss";
-        if (span > YEAR_MILLIS) { // there is a label every month at most
+        if (clock == Clock.ELAPSED && span > DAY_MILLIS) {
+            pattern = locale.getLanguage().equals("ru") ? "'сут.' D HH:mm" : "'day' D HH:mm";
+        } else if (!isOfDates && span < MAX_MILLIS_WITH_FRACTIONS) {
+            pattern += DecimalFormatSymbols.getInstance(locale).getDecimalSeparator() + "SSS";
+        } else if (span > YEAR_MILLIS) { // there is a label every month at most
             pattern = "LLL yyyy";
         } else if (locale.getLanguage().equals("ru") && clock == Clock.CALENDAR) {
             pattern = pattern.replace("yyyy-MM-dd", "dd.MM.yyyy").replace("MM-dd", "dd.MM");

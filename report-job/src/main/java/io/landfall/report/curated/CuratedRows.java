@@ -30,6 +30,7 @@ import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
+import org.apache.spark.sql.types.TimeType;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -155,6 +156,9 @@ public final class CuratedRows {
         }
         if (type instanceof ColumnType.Timestamp timestamp) {
             return timestamp.zone().isEmpty() ? DataTypes.TimestampNTZType : DataTypes.TimestampType;
+        }
+        if (type instanceof ColumnType.Time) {
+            return new TimeType(TimeType.MICROS_PRECISION());
         }
         if (type instanceof ColumnType.Int64) {
             return DataTypes.LongType;

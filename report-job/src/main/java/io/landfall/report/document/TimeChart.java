@@ -29,7 +29,7 @@ public record TimeChart(
     public enum Clock {
         /** Local time since 1970-01-01T00:00. */
         CALENDAR,
-        /** Time since the first row. */
+        /** Time since the first row, or since the midnight before it. */
         ELAPSED
     }
 

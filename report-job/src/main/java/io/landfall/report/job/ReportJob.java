@@ -6,6 +6,7 @@ import io.landfall.contract.event.EventData.Document;
 import io.landfall.contract.event.EventData.ReportFailed;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.form.FormCheck;
+import io.landfall.contract.form.FormFile;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.form.InvalidFormException;
 import io.landfall.contract.layout.FileRef;
@@ -25,7 +26,6 @@ import io.landfall.report.query.ReportSource;
 import io.landfall.report.query.ResultTable;
 import io.landfall.report.spark.SharedSparkSession;
 import io.landfall.report.spark.TimeLimit;
-import io.landfall.report.template.WordReport;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
@@ -109,7 +109,12 @@ public final class ReportJob implements AutoCloseable {
             boolean hasOther = request.onFile().isEmpty() && binding.period().isPresent();
             FormFolder form = FormFolder.read(forms, hasOther ? binding.period().get() : binding.form());
             reportId = request.reportId(form.name());
-            return make(request, reportId, contract, hasOther ? FormCheck.known(form, binding) : binding, form);
+            ReportOutcome outcome =
+                    make(request, reportId, contract, hasOther ? FormCheck.known(form, binding) : binding, form);
+            if (outcome instanceof Superseded && request.command().isPresent()) {
+                throw FileRevisions.overtaken();
+            }
+            return outcome;
         } catch (ReportRefusedException e) {
             return refused(request, reportId, e.coded());
         } catch (InvalidFormException e) {
@@ -180,7 +185,10 @@ public final class ReportJob implements AutoCloseable {
 
     /** The outcome of a request that was rejected. */
     public static Refused refused(ReportScope request, String reportId, Message message) {
-        return new Refused(new ReportFailed(reportId, request.dataset(), request.onFile(), message, request.command()));
+        // A file keeps its report if a further revision fails.
+        Optional<FileRef> file =
+                request.onFile().filter(any -> request.command().isEmpty());
+        return new Refused(new ReportFailed(reportId, request.dataset(), file, message, request.command()));
     }
 
     private ReportOutcome make(
@@ -188,7 +196,7 @@ public final class ReportJob implements AutoCloseable {
             throws IOException {
         String ending = ending(request, reportId);
         Optional<ReportRecord> made = outbox.find(contract.dataset(), ending, reportId);
-        if (made.isPresent()) {
+        if (made.isPresent() && made.get().report().commandId().equals(request.command())) {
             return new Ready(made.get().report(), made.get().madeAt());
         }
         SparkSession session = spark.session();
@@ -223,6 +231,7 @@ public final class ReportJob implements AutoCloseable {
                 form.file().language().isEmpty()
                         ? contract.report().flatMap(ReportBinding::language).orElse(language)
                         : form.file().language());
+        source = FileRevisions.next(request, source, outbox);
         TimeLimit time = new TimeLimit(session, timeLimit);
         try (time) {
             return publish(request, reportId, ending, source, new FormQueries(session, rootPath, source));
@@ -253,10 +262,10 @@ public final class ReportJob implements AutoCloseable {
         List<Document> written;
         String title;
         String fileName;
-        try (WordReport report = WordReport.of(source, queries)) {
+        try (FilledForm report = FilledForm.of(source, queries)) {
             title = report.title();
             fileName = report.fileName();
-            written = documents.write(dataset, baseName, report);
+            written = documents.write(dataset, documentName(source, fileName, baseName), report);
         }
         ReportReady ready = new ReportReady(
                 reportId,
@@ -267,9 +276,10 @@ public final class ReportJob implements AutoCloseable {
                 to,
                 title,
                 fileName,
-                request.extent().revision(),
+                source.extent().revision(),
                 written,
-                request.command());
+                request.command(),
+                request.onFile().isPresent() ? source.fields() : List.of());
         ReportRecord record = new ReportRecord(
                 ready,
                 clock.instant().truncatedTo(ChronoUnit.MILLIS),
@@ -279,10 +289,27 @@ public final class ReportJob implements AutoCloseable {
         return new Ready(record.report(), record.madeAt());
     }
 
+    /** What the documents are called in the outbox: as their record, unless the form or the contract asks for the file name. */
+    private String documentName(ReportSource source, String fileName, String baseName) throws IOException {
+        if (source.form().file().outbox() != FormFile.OutboxName.FILE_NAME
+                && !source.names().isFileNameInOutbox()) {
+            return baseName;
+        }
+        int revision = source.extent().revision();
+        String wanted = revision == 1
+                ? fileName
+                : Message.of("form.revision")
+                        .with("name", fileName)
+                        .with("revision", revision)
+                        .in(source.language());
+        return outbox.names(source.contract().dataset()).reserve(wanted, baseName);
+    }
+
     /** Suffix of a report's file name. Command ids are untrusted, so only their hash is used. */
     private static String ending(ReportScope request, String reportId) {
         if (request.onFile().isPresent()) {
-            return request.onFile().get().key();
+            return request.onFile().get().key()
+                    + (request.command().isPresent() ? "-r" + request.extent().revision() : "");
         }
         return FileRef.idOf(request.dataset(), reportId).substring(0, 12);
     }

@@ -4,6 +4,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.report.query.Extent;
 import java.time.LocalDate;
+import java.util.Map;
 import java.util.Optional;
 
 /** What a report covers: one file or several. The same scope always gives the same report id. */
@@ -88,6 +89,39 @@ public sealed interface ReportScope {
 
         private static String day(Optional<LocalDate> day, String otherwise) {
             return day.map(LocalDate::toString).orElse(otherwise);
+        }
+    }
+
+    /**
+     * A further revision of a file's report.
+     *
+     * @param texts what a person has typed, by the fields of the form
+     */
+    record AnnotatedReport(FileRef file, int revision, Map<String, String> texts, String commandId)
+            implements ReportScope {
+        @Override
+        public String dataset() {
+            return file.dataset();
+        }
+
+        @Override
+        public String reportId(String form) {
+            return form + "-" + file.key() + "-r" + revision;
+        }
+
+        @Override
+        public Optional<FileRef> onFile() {
+            return Optional.of(file);
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(commandId);
+        }
+
+        @Override
+        public Extent extent() {
+            return new Extent(Optional.empty(), Optional.empty(), Optional.of(""), revision);
         }
     }
 }

@@ -5,7 +5,6 @@ import io.landfall.report.outbox.Outbox;
 import io.landfall.report.pdf.LibreOffice;
 import io.landfall.report.pdf.PdfPages;
 import io.landfall.report.template.WordReport;
-import io.landfall.report.xlsx.WorkbookReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,13 +37,20 @@ final class WriteDocuments {
         return took;
     }
 
-    List<Document> write(String dataset, String baseName, WordReport report) throws IOException {
+    List<Document> write(String dataset, String baseName, FilledForm form) throws IOException {
+        if (form.word().isEmpty()) {
+            Document xlsx = outbox.write(dataset, baseName, "xlsx", form.workbook());
+            note("xlsx");
+            Optional<Document> pdf = pdf(dataset, baseName, outbox.path(xlsx), form.language());
+            note("pdf");
+            return Stream.concat(Stream.of(xlsx), pdf.stream()).toList();
+        }
+        WordReport report = form.word().get();
         Document docx = outbox.write(dataset, baseName, "docx", report::write);
         note("docx");
-        Document xlsx = outbox.write(
-                dataset, baseName, "xlsx", target -> WorkbookReport.write(report.title(), report.outline(), target));
+        Document xlsx = outbox.write(dataset, baseName, "xlsx", form.workbook());
         note("xlsx");
-        Optional<Document> pdf = pdf(dataset, baseName, outbox.path(docx));
+        Optional<Document> pdf = pdf(dataset, baseName, outbox.path(docx), form.language());
         if (report.hasContents()) {
             report.completeContents(pdf.isPresent() ? PdfPages.of(outbox.path(pdf.get())) : List.of());
             docx = outbox.write(dataset, baseName, "docx", report::write);
@@ -61,15 +68,15 @@ final class WriteDocuments {
     }
 
     /** The report as PDF. A document that can't be printed is delivered all the same. */
-    private Optional<Document> pdf(String dataset, String baseName, Path docx) throws IOException {
+    private Optional<Document> pdf(String dataset, String baseName, Path document, String language) throws IOException {
         if (printer.isEmpty()) {
             return Optional.empty();
         }
         try {
             return Optional.of(outbox.write(
-                    dataset, baseName, "pdf", target -> printer.get().print(docx, target)));
+                    dataset, baseName, "pdf", target -> printer.get().print(document, language, target)));
         } catch (LibreOffice.NotPrintedException e) {
-            LOG.warn("{} has no PDF: {}; {}", docx, e.getMessage(), LibreOffice.REMEDY);
+            LOG.warn("{} has no PDF: {}; {}", document, e.getMessage(), LibreOffice.REMEDY);
             return Optional.empty();
         }
     }

@@ -19,9 +19,11 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -34,7 +36,7 @@ import java.util.regex.Pattern;
  */
 public final class Outbox {
     private static final String RECORD = ".json";
-    private static final Pattern OF_A_FILE = Pattern.compile("_[0-9a-f]{16}-g\\d+\\.json$");
+    private static final Pattern OF_A_FILE = Pattern.compile("_[0-9a-f]{16}-g\\d+(-r\\d+)?\\.json$");
     private static final int PROBE_BYTES = 10_000;
 
     private final Path folder;
@@ -76,7 +78,7 @@ public final class Outbox {
     /**
      * Writes one document durably and atomically, replacing any with the same name.
      *
-     * @param baseName file name without extension, built from our own ids
+     * @param baseName file name without extension, built from our own ids or given by {@link #names}
      * @param kind {@code docx}, {@code xlsx} or {@code pdf}
      */
     public Document write(String dataset, String baseName, String kind, Content content) throws IOException {
@@ -85,6 +87,26 @@ public final class Outbox {
         put(place, name, content);
         Path document = place.resolve(name);
         return new Document(kind, dataset + "/" + name, Files.size(document), sha256(document));
+    }
+
+    /** The names for people of a dataset's documents. */
+    public DocumentNames names(String dataset) {
+        return new DocumentNames(folder.resolve(dataset));
+    }
+
+    /** The reports of all generations of a file. */
+    public List<ReportRecord> records(FileRef file) throws IOException {
+        List<ReportRecord> found = new ArrayList<>();
+        Path place = folder.resolve(file.dataset());
+        if (Files.isDirectory(place)) {
+            try (DirectoryStream<Path> records =
+                    Files.newDirectoryStream(place, "*_" + file.fileId() + "-g*" + RECORD)) {
+                for (Path path : records) {
+                    read(path).ifPresent(found::add);
+                }
+            }
+        }
+        return found;
     }
 
     /** Where a document is. */
@@ -112,10 +134,12 @@ public final class Outbox {
             for (Path path : records) {
                 Optional<ReportRecord> record = read(path).filter(report -> mayContain(report, file, since));
                 if (record.isPresent()) {
-                    String name = path.getFileName().toString();
+                    String own = path.getFileName().toString().replace(RECORD, "");
                     for (Document document : record.get().report().documents()) {
-                        // The record is external text: only what bears its own name is removed.
-                        Files.deleteIfExists(place.resolve(name.replace(RECORD, "." + kind(document))));
+                        // The record is external text: only what bears its name, or one reserved for it, is removed.
+                        String name = document.path().replaceAll("^.*/|\\.[a-z]+$", "");
+                        boolean isOwn = names(file.dataset()).recordOf(name).equals(own);
+                        Files.deleteIfExists(place.resolve((isOwn ? name : own) + "." + kind(document)));
                     }
                     Files.delete(path);
                 }
@@ -174,7 +198,7 @@ public final class Outbox {
         }
     }
 
-    private static void put(Path place, String name, Content content) throws IOException {
+    static void put(Path place, String name, Content content) throws IOException {
         Path temporary = place.resolve("." + name + ".part");
         try (OutputStream target = Files.newOutputStream(temporary)) {
             content.writeTo(target);

@@ -15,12 +15,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints Word documents as PDF with LibreOffice, so that both look alike. Each document has a process of its own, which is
+ * Prints documents and workbooks as PDF with LibreOffice, so that both look alike. Each document has a process of its own, which is
  * killed if it takes too long.
  */
 public final class LibreOffice implements AutoCloseable {
     /** What helps where there is none. */
-    public static final String REMEDY = "install LibreOffice, such as with apt-get install libreoffice-writer-nogui";
+    public static final String REMEDY =
+            "install LibreOffice, such as with apt-get install libreoffice-writer-nogui libreoffice-calc-nogui";
 
     private static final Duration LONGEST = Duration.ofMinutes(2);
     private static final List<String> NAMES = List.of("soffice", "libreoffice");
@@ -57,13 +58,14 @@ public final class LibreOffice implements AutoCloseable {
     }
 
     /**
-     * Prints a Word document.
+     * Prints a Word document, or a workbook with the decimal sign of a language.
      *
      * @throws NotPrintedException if LibreOffice can't
      */
-    public synchronized void print(Path document, OutputStream target) throws IOException {
+    public synchronized void print(Path document, String language, OutputStream target) throws IOException {
         Path folder = Files.createTempDirectory("landfall-pdf");
-        Path copy = folder.resolve("report.docx");
+        boolean isWorkbook = document.toString().endsWith(".xlsx");
+        Path copy = folder.resolve(isWorkbook ? "report.xlsx" : "report.docx");
         Path printed = folder.resolve("report.pdf");
         Path log = folder.resolve("log");
         try {
@@ -71,19 +73,22 @@ public final class LibreOffice implements AutoCloseable {
             if (profile == null) {
                 profile = Files.createTempDirectory("landfall-libreoffice");
             }
-            await(new ProcessBuilder(
+            ProcessBuilder command = new ProcessBuilder(
                             program.toString(),
                             "-env:UserInstallation=" + profile.toUri(),
                             "--headless",
                             "--norestore",
                             "--convert-to",
-                            "pdf:writer_pdf_Export",
+                            isWorkbook ? "pdf:calc_pdf_Export" : "pdf:writer_pdf_Export",
                             "--outdir",
                             folder.toString(),
                             copy.toString())
                     .redirectErrorStream(true)
-                    .redirectOutput(log.toFile())
-                    .start());
+                    .redirectOutput(log.toFile());
+            if (isWorkbook) {
+                command.environment().put("LC_ALL", language.equals("ru") ? "ru_RU.UTF-8" : "en_US.UTF-8");
+            }
+            await(command.start());
             if (!Files.isRegularFile(printed)) {
                 throw new NotPrintedException(
                         "LibreOffice printed no PDF: " + Files.readString(log).strip());

@@ -104,7 +104,13 @@ final class ChartPoints {
     private List<Row> points(List<Row> stretches) {
         int first = groups.size();
         List<Row> sorted = new ArrayList<>(stretches);
-        sorted.sort(Comparator.comparingLong(row -> row.getLong(first + 1)));
+        Comparator<Row> order = Comparator.comparingLong(row -> row.getLong(first + 1));
+        for (int i = 0; i < first; i++) { // panels that begin together stand in the order of their numbers
+            int column = i;
+            order = order.thenComparingDouble(
+                    row -> row.get(column) instanceof Number number ? number.doubleValue() : 0);
+        }
+        sorted.sort(order);
         List<Row> points = new ArrayList<>();
         for (int y = 0; y < chart.y().size(); y++) {
             Map<List<Object>, Row> last = new HashMap<>();

@@ -111,6 +111,11 @@ public final class FormQueries implements Results {
         }
     }
 
+    @Override
+    public boolean hasDates() {
+        return !source.hasOnlyTimesOfDay();
+    }
+
     /** A sentence for each kind of stored rows that the report does not count. */
     public synchronized List<Message> remarks() {
         return tables.omitted().stream().map(ReportRows.Omitted::remark).toList();

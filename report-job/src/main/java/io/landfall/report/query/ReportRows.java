@@ -15,49 +15,43 @@ import io.landfall.contract.form.FormFile.Kind;
 import io.landfall.contract.form.FormFile.Role;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.report.curated.CuratedRows;
 import io.landfall.report.curated.MarkedRows;
+import io.landfall.report.curated.StoredRows;
 import io.landfall.report.curated.TimeColumn;
-import io.landfall.report.ledger.SealedParts;
+import io.landfall.report.curated.TimeOfDay;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.apache.hadoop.fs.Path;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
-import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
-import org.apache.spark.sql.types.StructField;
-import org.apache.spark.sql.types.StructType;
 
 /** The rows of a report: the current rows of its files within its days. It also counts the stored rows that it omits. */
 final class ReportRows {
     /** The column of a form that gives a row its day. */
     static final String TIME = "time";
 
+    /** The column of a form with the day, if {@link #TIME} is a time of day. */
+    static final String DATE = "date";
+
+    private static final String JOINED_TIME = "_time";
     private static final String KEY_TEXT = "_key";
 
-    private final SparkSession spark;
-    private final Path root;
     private final ReportSource source;
     private final MarkedRows ofFiles;
     private final MarkedRows ofDays;
 
-    /** Reads below a root, such as {@code hdfs://host:port/landfall}. */
-    ReportRows(SparkSession spark, Path root, ReportSource source) {
-        this.spark = spark;
-        this.root = root;
+    /** Takes the rows of {@link ReportSource#contenders}. */
+    ReportRows(StoredRows stored, ReportSource source) {
         this.source = source;
-        this.ofFiles = read();
+        this.ofFiles = read(stored);
         this.ofDays = ofFiles.map(this::withRoles).map(this::withinDays);
     }
 
@@ -72,6 +66,12 @@ final class ReportRows {
     /** The current rows of the report's files, also those of other days, with the columns of the dataset alone. */
     Dataset<Row> ofAllDays() {
         return ofFiles.current();
+    }
+
+    /** The same with a value from the dataset's own columns, which those of the form may hide. */
+    Dataset<Row> currentWith(String name, org.apache.spark.sql.Column value) {
+        return ofFiles.map(rows -> withinDays(withRoles(rows.withColumn(name, value))))
+                .current();
     }
 
     /** Ids of the files that have rows within the days, current or replaced. */
@@ -106,11 +106,18 @@ final class ReportRows {
         List<Omitted> omitted = new ArrayList<>();
         if (needsDates()) {
             Column time = source.column(TIME).orElseThrow();
-            long count = ofFiles.current().filter(col(time.name()).isNull()).count();
+            Column day = source.column(DATE)
+                    .filter(date -> time.type() instanceof ColumnType.Time)
+                    .orElse(time);
+            long count = ofFiles.current()
+                    .filter(col(time.name()).isNull().or(col(day.name()).isNull()))
+                    .count();
             omitted.add(new Omitted(
                     "undated",
                     count,
-                    Message.of("omitted.undated").with("count", count).with("column", time.title())));
+                    Message.of("omitted.undated")
+                            .with("count", count)
+                            .with("column", new Labels(source).of(day).title())));
         }
         ofDays.rule().ifPresent(rule -> {
             long count = ofDays.replaced().count();
@@ -123,10 +130,10 @@ final class ReportRows {
     }
 
     /** Keys are compared first, since a row of another file or day can replace one of the report. */
-    private MarkedRows read() {
+    private MarkedRows read(StoredRows stored) {
         CurrentRows contenders = source.contenders();
         List<LedgerEntry> files = contenders.files();
-        MarkedRows marked = MarkedRows.of(CuratedRows.read(spark, root, schema(files), files), contenders);
+        MarkedRows marked = MarkedRows.of(stored.read(this::isMentioned), contenders);
         Object[] own =
                 source.sealed().stream().map(entry -> entry.file().fileId()).toArray();
         return own.length == files.size()
@@ -143,6 +150,15 @@ final class ReportRows {
                             .map(column -> value(column, role.getValue().type()))
                             .orElse(lit(null).cast(type(role.getValue().type()))));
         }
+        Optional<Column> clock = source.column(TIME).filter(time -> time.type() instanceof ColumnType.Time);
+        if (clock.isPresent()) {
+            org.apache.spark.sql.Column day = source.column(DATE)
+                    .map(date -> value(date, Kind.TIME).cast("date"))
+                    .orElse(lit(LocalDate.EPOCH));
+            return TimeOfDay.addTo(rows, JOINED_TIME, day, col(clock.get().name()))
+                    .withColumns(columns)
+                    .drop(JOINED_TIME);
+        }
         return columns.isEmpty() ? rows : rows.withColumns(columns);
     }
 
@@ -150,8 +166,8 @@ final class ReportRows {
     private boolean needsDates() {
         Role time = source.form().file().columns().get(TIME);
         return time != null
-                && source.hasTime()
-                && (time.required() || source.extent().hasDays());
+                && source.column(TIME).isPresent()
+                && (time.required() || (source.hasTime() && source.extent().hasDays()));
     }
 
     private Dataset<Row> withinDays(Dataset<Row> named) {
@@ -161,6 +177,9 @@ final class ReportRows {
         // Compared with times, so that Spark passes over row groups of other days.
         boolean hasDays = named.schema().apply(TIME).dataType().equals(DataTypes.DateType);
         Dataset<Row> within = named.filter(col(TIME).isNotNull());
+        if (!source.hasTime()) {
+            return within;
+        }
         if (source.extent().from().isPresent()) {
             LocalDate from = source.extent().from().get();
             within = within.filter(col(TIME).geq(lit(hasDays ? from : from.atStartOfDay())));
@@ -175,7 +194,9 @@ final class ReportRows {
     /** Floating-point numbers become decimals, so that sums are exact in whatever order they are made. */
     private static org.apache.spark.sql.Column value(Column column, Kind kind) {
         if (kind == Kind.TIME) {
-            return new TimeColumn(column.name(), column.type()).local();
+            return column.type() instanceof ColumnType.Time
+                    ? col(JOINED_TIME)
+                    : new TimeColumn(column.name(), column.type()).local();
         }
         return column.type() instanceof ColumnType.Float64
                 ? col(column.name()).try_cast("decimal(27,12)")
@@ -190,33 +211,16 @@ final class ReportRows {
         };
     }
 
-    /** The columns as the newest file has them; SQL of the dataset may have added some to those of the contract. */
-    private StructType schema(List<LedgerEntry> files) {
-        Optional<LedgerEntry> newest = files.stream()
-                .filter(entry -> !entry.parts(Part.Kind.CURATED).isEmpty())
-                .max(Comparator.comparing(LedgerEntry::sealedAt)
-                        .thenComparing(entry -> entry.file().key()));
-        if (newest.isEmpty()) {
-            return CuratedRows.schema(source.contract().columns()).add("_row", DataTypes.LongType);
-        }
-        Part part = newest.get().parts(Part.Kind.CURATED).get(0);
-        StructType stored =
-                spark.read().parquet(new Path(root, part.path()).toString()).schema();
-        StructType mentioned = new StructType(
-                Stream.of(stored.fields()).filter(this::isMentioned).toArray(StructField[]::new));
-        new SealedParts(root, files).checkTypes(spark, newest.get().contractSha256(), mentioned);
-        return stored;
-    }
-
     /** Whether the form may read a column; others may have had another type. */
-    private boolean isMentioned(StructField column) {
+    private boolean isMentioned(String column) {
         ReportBinding binding = source.binding();
-        Pattern name = Pattern.compile("\\b" + Pattern.quote(column.name()) + "\\b");
-        return binding.columns().containsValue(column.name())
+        Pattern name = Pattern.compile("\\b" + Pattern.quote(column) + "\\b");
+        return binding.columns().containsValue(column)
+                || source.contract().overview().sums().contains(column)
                 || source.sameKey()
-                        .filter(key -> key.columns().contains(column.name()))
+                        .filter(key -> key.columns().contains(column))
                         .isPresent()
-                || source.channels().stream().anyMatch(channel -> channel.name().equals(column.name()))
+                || source.channels().stream().anyMatch(channel -> channel.name().equals(column))
                 || source.form().queries().values().stream()
                         .anyMatch(query -> name.matcher(query).find());
     }

@@ -3,9 +3,12 @@ package io.landfall.report.query;
 import io.landfall.contract.current.CurrentRows;
 import io.landfall.contract.current.KeyRule;
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.dataset.ReportBinding;
+import io.landfall.contract.dataset.ReportNames;
+import io.landfall.contract.event.ReportField;
 import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFile.Kind;
 import io.landfall.contract.form.FormFile.Option;
@@ -13,6 +16,7 @@ import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
+import io.landfall.report.curated.StoredRows;
 import io.landfall.report.form.ReportRefusedException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -34,6 +38,7 @@ import java.util.stream.Stream;
  * @param all the newest entries of the files that there are, whatever became of them
  * @param extent what of them it covers
  * @param language of the report
+ * @param typed what people have typed into the fields of the form
  */
 public record ReportSource(
         FormFolder form,
@@ -41,14 +46,68 @@ public record ReportSource(
         ReportBinding binding,
         List<LedgerEntry> all,
         Extent extent,
-        String language) {
+        String language,
+        Map<String, String> typed) {
     /** Channels that a form gets if the contract chooses none. */
     private static final int CHANNELS_UNLESS_CHOSEN = 6;
 
     /** Checks what the contract says of the form. */
     public ReportSource {
         all = List.copyOf(all);
-        List<String> problems = FormCheck.problems(form, contract, binding);
+        typed = Map.copyOf(typed);
+        refuse(contract, FormCheck.problems(form, contract, binding));
+    }
+
+    /** Without typed texts. */
+    public ReportSource(
+            FormFolder form,
+            DatasetContract contract,
+            ReportBinding binding,
+            List<LedgerEntry> all,
+            Extent extent,
+            String language) {
+        this(form, contract, binding, all, extent, language, Map.of());
+    }
+
+    /** The same for a revision with typed texts. */
+    public ReportSource revised(int revision, Map<String, String> texts) {
+        return new ReportSource(
+                form,
+                contract,
+                binding,
+                all,
+                new Extent(extent.from(), extent.to(), extent.files(), revision),
+                language,
+                texts);
+    }
+
+    /** The same with the columns that the dataset's SQL has stored. */
+    ReportSource withColumnsOf(StoredRows stored) {
+        if (stored.isEmpty()) {
+            return this;
+        }
+        DatasetContract whole = contract.writtenAs(
+                contract.format(),
+                contract.place(),
+                Stream.concat(
+                                contract.columns().stream().filter(column -> stored.has(column.name())),
+                                stored.addedColumns().stream())
+                        .toList());
+        refuse(whole, FormCheck.problemsWithStoredColumns(form, whole, binding));
+        return new ReportSource(form, whole, binding, all, extent, language, typed);
+    }
+
+    /** What the contract calls things in all its reports. */
+    public ReportNames names() {
+        return contract.report().map(ReportBinding::names).orElse(ReportNames.NONE);
+    }
+
+    /** The fields of the form with their values. */
+    public List<ReportField> fields() {
+        return new FileParameters(this).fields();
+    }
+
+    private static void refuse(DatasetContract contract, List<String> problems) {
         if (!problems.isEmpty()) {
             throw new ReportRefusedException(Message.of("report.bad-binding")
                     .with("dataset", contract.dataset())
@@ -71,9 +130,16 @@ public record ReportSource(
                 && extent.to().filter(day::isAfter).isEmpty();
     }
 
-    /** Whether its rows have times. */
+    /** Whether its rows have times that belong to a day. */
     boolean hasTime() {
-        return binding.column("time").isPresent();
+        return binding.column(ReportRows.TIME).isPresent() && !hasOnlyTimesOfDay();
+    }
+
+    boolean hasOnlyTimesOfDay() {
+        return column(ReportRows.TIME)
+                        .filter(time -> time.type() instanceof ColumnType.Time)
+                        .isPresent()
+                && binding.column(ReportRows.DATE).isEmpty();
     }
 
     /** What the report is made of. */

@@ -19,11 +19,13 @@ import static org.apache.spark.sql.functions.try_element_at;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.event.ReportField;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.schedule.ArrivedFile;
 import io.landfall.contract.schedule.DeliveryRules;
 import io.landfall.report.curated.CuratedRows;
+import io.landfall.report.curated.StoredRows;
 import io.landfall.report.ledger.CountingFiles;
 import io.landfall.report.query.ReportRows.Omitted;
 import java.io.IOException;
@@ -55,6 +57,7 @@ final class ReportTables {
     private final Path root;
     private final ReportSource source;
     private final List<LedgerEntry> sealed;
+    private @Nullable StoredRows stored;
     private @Nullable ReportRows reportRows;
     private @Nullable TotalTables totals;
     private @Nullable List<Omitted> omitted;
@@ -63,7 +66,11 @@ final class ReportTables {
     ReportTables(SparkSession spark, Path root, ReportSource source) {
         this.spark = spark;
         this.root = root;
-        this.source = source;
+        if (source.contract().sql().isPresent()) {
+            stored = new StoredRows(
+                    spark, root, source.contract(), source.contenders().files());
+        }
+        this.source = stored == null ? source : source.withColumnsOf(stored);
         this.sealed = source.sealed();
     }
 
@@ -74,11 +81,15 @@ final class ReportTables {
             case "readings" -> Optional.of(readings());
             case "files" -> Optional.of(files());
             case "rejects" -> Optional.of(rejects());
-            case "parameters" -> Optional.of(parameters());
+            case "parameters" -> Optional.of(labelledParameters().select("position", "file", "name", "value"));
             case "completeness" ->
                 Optional.of(table(Completeness.COLUMNS, counted().ofAll()));
             case "completeness_by_file" ->
                 Optional.of(table(Completeness.COLUMNS_BY_FILE, counted().byFile(sealed)));
+            case "column_labels" ->
+                further(name).or(() -> Optional.of(table(Labels.COLUMNS, new Labels(source).rows())));
+            case "parameter_labels" -> further(name).or(() -> Optional.of(labelledParameters()));
+            case "fields" -> further(name).or(() -> Optional.of(fields()));
             case "expected" -> Optional.of(expected());
             case "report" -> Optional.of(report());
             case OMITTED -> Optional.of(omittedRows());
@@ -98,7 +109,15 @@ final class ReportTables {
 
     private ReportRows rows() {
         if (reportRows == null) {
-            reportRows = new ReportRows(spark, root, source);
+            reportRows = new ReportRows(
+                    stored == null
+                            ? new StoredRows(
+                                    spark,
+                                    root,
+                                    source.contract(),
+                                    source.contenders().files())
+                            : stored,
+                    source);
         }
         return reportRows;
     }
@@ -133,11 +152,17 @@ final class ReportTables {
                     digits(channel.type()).cast("int").as("digits"),
                     col(channel.name()).cast("double").as("reading")));
         }
+        org.apache.spark.sql.Column all = array(readings.toArray(org.apache.spark.sql.Column[]::new));
+        if (channels.stream().map(Column::name).anyMatch(source.form().file().columns()::containsKey)) {
+            return rows().currentWith("_readings", all)
+                    .select(col("*"), inline(col("_readings")))
+                    .drop("_readings");
+        }
         Dataset<Row> rows = spark.table("rows");
         return readings.isEmpty()
                 ? spark.sql("SELECT *, 1 AS channel_no, '' AS channel, '' AS unit, 0 AS digits, 0D AS reading FROM rows"
                         + " WHERE false")
-                : rows.select(col("*"), inline(array(readings.toArray(org.apache.spark.sql.Column[]::new))));
+                : rows.select(col("*"), inline(all));
     }
 
     /** Decimal places of a channel; missing if its values have as many as they need. */
@@ -154,7 +179,7 @@ final class ReportTables {
                 "file STRING, generation INT, status STRING, arrived TIMESTAMP_NTZ, sealed TIMESTAMP_NTZ, bytes BIGINT,"
                         + " rows_read BIGINT, rows_stored BIGINT, rows_rejected BIGINT, rows_left_out BIGINT,"
                         + " problem STRING, sha256 STRING, _file_id STRING",
-                source.entries().stream().map(ReportTables::file).toList());
+                source.entries().stream().map(this::file).toList());
         if (!source.hasTime() || !source.extent().hasDays()) {
             return files;
         }
@@ -167,7 +192,7 @@ final class ReportTables {
         return spark.createDataFrame(rows, StructType.fromDDL(columns));
     }
 
-    private static Row file(LedgerEntry entry) {
+    private Row file(LedgerEntry entry) {
         return RowFactory.create(
                 entry.file().name(),
                 entry.file().generation(),
@@ -179,7 +204,11 @@ final class ReportTables {
                 entry.rows().stored(),
                 entry.rows().quarantined(),
                 entry.rows().skipped(),
-                entry.failure().map(LedgerEntry.Failure::message).orElse(null),
+                entry.failure()
+                        .map(failure -> source.language().equals("en")
+                                ? failure.message()
+                                : failure.coded().in(source.language()))
+                        .orElse(null),
                 entry.sha256(),
                 entry.file().fileId());
     }
@@ -218,19 +247,21 @@ final class ReportTables {
     }
 
     /** Values of the files' companions. */
-    private Dataset<Row> parameters() {
-        ParameterOrder order = new ParameterOrder(source.contract());
-        List<Row> values = new ArrayList<>();
-        for (LedgerEntry entry : sealed) {
-            entry.parameters().keySet().stream()
-                    .sorted(order)
-                    .forEach(name -> values.add(RowFactory.create(
-                            values.size(),
-                            entry.file().name(),
-                            name,
-                            entry.parameters().getOrDefault(name, ""))));
+    private Dataset<Row> labelledParameters() {
+        return table(FileParameters.COLUMNS, new FileParameters(source).rows());
+    }
+
+    /** One row with a column for each field of the form. */
+    private Dataset<Row> fields() {
+        List<ReportField> fields = source.fields();
+        StructType columns = new StructType();
+        for (ReportField field : fields) {
+            columns = columns.add(field.name(), "string");
         }
-        return table("position INT, file STRING, name STRING, value STRING", values);
+        Object[] values = fields.stream()
+                .map(field -> field.value().isEmpty() ? null : field.value())
+                .toArray();
+        return spark.createDataFrame(List.of(RowFactory.create(values)), columns);
     }
 
     /** Counts the values of the columns. */
@@ -267,7 +298,9 @@ final class ReportTables {
                         + " data_version STRING, revision INT, language STRING, from_day DATE, to_day DATE",
                 List.of(RowFactory.create(
                         source.contract().dataset(),
-                        source.contract().title(),
+                        source.names()
+                                .titleIn(source.language())
+                                .orElse(source.contract().title()),
                         source.contract().version(),
                         source.form().name(),
                         source.form().version(),
@@ -294,7 +327,7 @@ final class ReportTables {
 
     /** The first and the last day of the rows, or of the files if rows have no time. */
     private List<LocalDate> present() {
-        if (source.column(TIME).isPresent()) {
+        if (source.hasTime()) {
             Row days = rows().current()
                     .agg(min(col(TIME)).cast("date"), max(col(TIME)).cast("date"), count(lit(1)))
                     .first();
@@ -341,6 +374,9 @@ final class ReportTables {
                                 "files",
                                 "rejects",
                                 "parameters",
+                                "parameter_labels",
+                                "column_labels",
+                                "fields",
                                 "completeness",
                                 "completeness_by_file",
                                 "expected",

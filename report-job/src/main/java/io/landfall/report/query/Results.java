@@ -12,4 +12,9 @@ public interface Results {
 
     /** What the form says of a chart. */
     ChartFile chart(String name);
+
+    /** False if the rows have only times of day, which then count from 1970-01-01. */
+    default boolean hasDates() {
+        return true;
+    }
 }

@@ -1,17 +1,27 @@
 package io.landfall.report.service;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.FileSealed;
 import io.landfall.contract.event.EventData.FileWithdrawn;
+import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.event.ReportField;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.text.UntrustedText;
 import io.landfall.report.job.ReportScope;
 import io.landfall.report.query.Extent;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** What an event means for the report service. */
 sealed interface ReportTrigger {
@@ -50,6 +60,9 @@ sealed interface ReportTrigger {
         if (event.data() instanceof Command command) {
             Map<String, String> arguments = command.arguments();
             String dataset = Argument.DATASET.in(arguments).orElse("");
+            if (command.verb().equals(Verb.ANNOTATE.word())) {
+                return annotation(event, new Request(Verb.ANNOTATE, arguments));
+            }
             if (Argument.REVISED.in(arguments).orElse(false)) {
                 return new Changed(event, dataset);
             }
@@ -65,5 +78,49 @@ sealed interface ReportTrigger {
 
     private static Optional<LocalDate> day(Map<String, String> arguments, String name) {
         return Optional.ofNullable(arguments.get(name)).map(LocalDate::parse);
+    }
+
+    private static ReportTrigger annotation(StageEvent command, Request request) {
+        Optional<Map<String, String>> texts = texts(request.get(Argument.TEXTS));
+        if (texts.isEmpty()) {
+            return invalid(command, request, Argument.TEXTS);
+        }
+        try {
+            FileRef file = new FileRef(
+                    request.get(Argument.DATASET),
+                    request.get(Argument.FILE_ID),
+                    request.get(Argument.GENERATION).intValue(),
+                    request.get(Argument.NAME));
+            return new Report(
+                    new ReportScope.AnnotatedReport(file, request.get(Argument.REVISION), texts.get(), command.id()));
+        } catch (IllegalArgumentException e) {
+            return invalid(
+                    command, request, request.get(Argument.GENERATION) < 1 ? Argument.GENERATION : Argument.DATASET);
+        }
+    }
+
+    private static Refused invalid(StageEvent command, Request request, Argument<?> argument) {
+        Message message = Message.of("argument.invalid")
+                .with("name", argument.key())
+                .with("value", UntrustedText.line(String.valueOf(request.get(argument)), 100))
+                .with("meaning", argument.meaning());
+        return new Refused(ReportEvents.result(command.id(), Outcome.REFUSED, message, command.time()));
+    }
+
+    /** Empty if it is no object of texts that a document can show in full. */
+    private static Optional<Map<String, String>> texts(String json) {
+        try {
+            return Optional.of(Json.mapper().readTree(json))
+                    .filter(node -> node.isObject()
+                            && node.valueStream()
+                                    .allMatch(text ->
+                                            text.isTextual() && text.asText().length() <= ReportField.MAX_LENGTH))
+                    .map(node -> node.propertyStream()
+                            .collect(Collectors.toMap(
+                                    Map.Entry::getKey,
+                                    text -> text.getValue().asText().strip())));
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
     }
 }

@@ -3,7 +3,9 @@ package io.landfall.report.template;
 import io.landfall.contract.message.Message;
 import io.landfall.report.document.Cell;
 import io.landfall.report.form.ReportRefusedException;
+import io.landfall.report.query.ReportSource;
 import io.landfall.report.query.ResultTable;
+import io.landfall.report.query.Results;
 import io.landfall.report.query.Scope;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -20,9 +22,13 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.UnsupportedTemporalTypeException;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +41,7 @@ public final class Formats {
     /** Decimals with more come from a division, and are not meant. */
     private static final int MOST_DIGITS = 6;
 
+    private static final Pattern FRACTION = Pattern.compile("[.,]S+$");
     private static final String MISSING = "–";
 
     /** In a pattern: as many decimals as the row's {@code digits}, or else as the value has. */
@@ -42,6 +49,7 @@ public final class Formats {
 
     private final Locale locale;
     private final boolean isRussian;
+    private final boolean hasDates;
     private final Map<String, String> patterns;
 
     /**
@@ -50,9 +58,22 @@ public final class Formats {
      * @param patterns by the name of a column, alone or with its query
      */
     public Formats(String language, Map<String, String> patterns) {
+        this(language, patterns, true);
+    }
+
+    private Formats(String language, Map<String, String> patterns, boolean hasDates) {
+        this.hasDates = hasDates;
         this.locale = Locale.forLanguageTag(language);
         this.isRussian = language.equals("ru");
         this.patterns = Map.copyOf(patterns);
+    }
+
+    /** The formats of a report. A pattern may come from a query: {@code "{{recording.pattern}}"}. */
+    public static Formats of(ReportSource source, Results results) {
+        Formats plain = new Formats(source.language(), Map.of());
+        Map<String, String> patterns = new HashMap<>(source.form().file().formats());
+        patterns.replaceAll((column, pattern) -> plain.fill(pattern, new Scope(results::result)));
+        return new Formats(source.language(), patterns, results.hasDates());
     }
 
     /** A value as the reader sees it, and as a workbook keeps it. */
@@ -65,21 +86,45 @@ public final class Formats {
 
     /** A text with values in the place of its placeholders. */
     public String fill(String text, Scope scope) {
+        return fill(text, scope, value -> value);
+    }
+
+    /** The same where some characters of values must be escaped. */
+    public String fill(String text, Scope scope, UnaryOperator<String> escape) {
         StringBuilder filled = new StringBuilder();
         int done = 0;
         for (Placeholder place : Placeholder.in(text)) {
             int row = scope.row(place.query(), place.column());
             filled.append(text, done, place.start())
-                    .append(of(scope.table(place.query()), row, place.column()).text());
+                    .append(escape.apply(
+                            of(scope.table(place.query()), row, place.column()).text()));
             done = place.end();
         }
         return filled.append(text.substring(done)).toString();
     }
 
+    /** A value for a cell that has its own format: a number is rounded only if the form has a pattern for it. */
+    public Cell unrounded(Placeholder place, Scope scope) {
+        ResultTable table = scope.table(place.query());
+        int row = scope.row(place.query(), place.column());
+        Object value = row < 0 ? null : table.value(row, place.column());
+        if (value instanceof LocalTime time) {
+            return new Cell.Span(Duration.ofNanos(time.toNanoOfDay()));
+        }
+        Cell cell = of(table, row, place.column()).cell();
+        return cell instanceof Cell.Figure && pattern(table, place.column()).isEmpty()
+                ? new Cell.Figure(new BigDecimal(String.valueOf(value)))
+                : cell;
+    }
+
+    private String pattern(ResultTable table, String column) {
+        return patterns.getOrDefault(table.name() + "." + column, patterns.getOrDefault(column, ""));
+    }
+
     /** A value of a query; a dash if there is none. */
     Shown of(ResultTable table, int row, String column) {
         Object value = row < 0 ? null : table.value(row, column);
-        String pattern = patterns.getOrDefault(table.name() + "." + column, patterns.getOrDefault(column, ""));
+        String pattern = pattern(table, column);
         try {
             if (value instanceof Number number) {
                 Object digits = table.has("digits") && !column.equals("digits") ? table.value(row, "digits") : null;
@@ -108,6 +153,11 @@ public final class Formats {
             return new Shown(time(day, pattern, date()), new Cell.Day(day));
         }
         if (value instanceof LocalDateTime moment) {
+            if (!hasDates && moment.getYear() <= LocalDate.EPOCH.getYear()) {
+                return new Shown(
+                        time(moment, pattern, "HH:mm:ss"),
+                        new Cell.Span(Duration.between(LocalDate.EPOCH.atStartOfDay(), moment)));
+            }
             return new Shown(time(moment, pattern, date() + " HH:mm:ss"), new Cell.DateTime(moment));
         }
         if (value instanceof Instant instant) {
@@ -118,7 +168,9 @@ public final class Formats {
         }
         if (value instanceof Duration duration) {
             Cell.Span span = new Cell.Span(duration);
-            return new Shown(span.shown(), span);
+            Matcher fraction = FRACTION.matcher(pattern);
+            LocalTime rest = LocalTime.ofNanoOfDay(duration.abs().toNanosPart());
+            return new Shown(span.shown() + (fraction.find() ? time(rest, fraction.group(), "") : ""), span);
         }
         if (value instanceof Boolean yes) {
             return Shown.text(isRussian ? (yes ? "да" : "нет") : (yes ? "yes" : "no"));

@@ -1,75 +1,95 @@
 package io.landfall.report.template;
 
+import io.landfall.contract.message.Message;
+import io.landfall.report.form.ReportRefusedException;
+import io.landfall.report.query.Scope;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.w3c.dom.Element;
+import java.util.stream.Stream;
 
 /**
- * A mark in a template: {@code {{#phases}}} begins what is repeated for each row of a query, {@code {{?phases}}} what is
- * there only if the query has rows, {@code {{^phases}}} what is there only if it has none, and {@code {{/phases}}} ends it.
- *
- * @param sign its second character
+ * A mark in a text of a template: {@code {{#phases}}} begins what is repeated for each row of a query, {@code {{?phases}}} what is there only if the query has rows, {@code {{^phases}}} what is there only if it has none, and {@code {{/phases}}} ends it. The column of a table with {@code {{|phases}}} is there only if the query has rows.
+ * @param sign its third character
  * @param query name of the query
- * @param paragraph where it stands
- * @param start index of its first character in the paragraph
+ * @param start index of its first character in the text
  * @param end index after its last character
  */
-record Mark(char sign, String query, Element paragraph, int start, int end) {
-    private static final Pattern MARK = Pattern.compile("\\{\\{\\s*([#?^/])\\s*([\\p{L}\\p{N}_]+)\\s*}}");
+public record Mark(char sign, String query, int start, int end) {
+    private static final Pattern MARK = Pattern.compile("\\{\\{\\s*([#?^/|])\\s*([\\p{L}\\p{N}_]+)\\s*}}");
 
     boolean ends() {
         return sign == '/';
+    }
+
+    /** Whether it begins what is repeated. */
+    public boolean repeats() {
+        return sign == '#';
+    }
+
+    /** Whether what it marks is shown. */
+    public boolean holdsIn(Scope scope) {
+        return scope.rows(query).isEmpty() == (sign == '^');
     }
 
     String text() {
         return "{{" + sign + query + "}}";
     }
 
-    void remove() {
-        new ParagraphText(paragraph).replace(start, end, "");
+    /** The marks that begin and end sections. */
+    public static List<Mark> in(String text) {
+        return all(text).filter(mark -> mark.sign != '|').toList();
     }
 
-    /** The marks of a block. Those of a row that begin and end in one cell belong to the cell. */
-    static List<Mark> in(Element block) {
-        if (Word.is(block, "p")) {
-            return ofParagraph(block);
-        }
-        List<Mark> marks = new ArrayList<>();
-        if (Word.is(block, "tr")) {
-            for (Element cell : Word.children(block, "tc")) {
-                marks.addAll(unbalanced(cell));
-            }
-        }
-        return marks;
+    /** The mark of a column. */
+    public static Optional<Mark> ofColumn(String text) {
+        return all(text).filter(mark -> mark.sign == '|').findFirst();
     }
 
-    /** Marks of a cell without their counterpart. */
-    private static List<Mark> unbalanced(Element cell) {
-        List<Mark> open = new ArrayList<>();
-        for (Element paragraph : Word.children(cell, "p")) {
-            for (Mark mark : ofParagraph(paragraph)) {
-                int last = open.size() - 1;
-                if (mark.ends()
-                        && last >= 0
-                        && !open.get(last).ends()
-                        && open.get(last).query.equals(mark.query)) {
-                    open.remove(last);
-                } else {
-                    open.add(mark);
-                }
+    private static Stream<Mark> all(String text) {
+        return MARK.matcher(text)
+                .results()
+                .map(found -> new Mark(found.group(1).charAt(0), found.group(2), found.start(), found.end()));
+    }
+
+    /** The places whose marks have no counterpart among them. */
+    public static <T> List<T> unbalanced(List<T> places, Function<T, Mark> markOf) {
+        List<T> open = new ArrayList<>();
+        for (T place : places) {
+            Mark mark = markOf.apply(place);
+            Mark last = open.isEmpty() ? mark : markOf.apply(open.get(open.size() - 1));
+            if (mark.ends() && !last.ends() && last.query.equals(mark.query)) {
+                open.remove(open.size() - 1);
+            } else {
+                open.add(place);
             }
         }
         return open;
     }
 
-    private static List<Mark> ofParagraph(Element paragraph) {
-        List<Mark> marks = new ArrayList<>();
-        Matcher found = MARK.matcher(new ParagraphText(paragraph).text());
-        while (found.find()) {
-            marks.add(new Mark(found.group(1).charAt(0), found.group(2), paragraph, found.start(), found.end()));
+    /**
+     * The index of the mark that ends the section which the first one begins.
+     * @throws ReportRefusedException if there is none
+     */
+    public static int endOfFirst(List<Mark> marks) {
+        Mark opening = marks.get(0);
+        if (opening.ends()) {
+            throw new ReportRefusedException(Message.of("report.no-beginning")
+                    .with("mark", opening.text())
+                    .with("query", opening.query));
         }
-        return marks;
+        int depth = 0;
+        for (int i = 0; i < marks.size(); i++) {
+            if (marks.get(i).query.equals(opening.query)) {
+                depth += marks.get(i).ends() ? -1 : 1;
+                if (depth == 0) {
+                    return i;
+                }
+            }
+        }
+        throw new ReportRefusedException(
+                Message.of("report.no-end").with("mark", opening.text()).with("query", opening.query));
     }
 }

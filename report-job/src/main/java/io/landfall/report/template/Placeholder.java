@@ -13,16 +13,16 @@ import java.util.regex.Pattern;
  * @param start index of its first character
  * @param end index after its last character
  */
-record Placeholder(String query, String column, int start, int end) {
+public record Placeholder(String query, String column, int start, int end) {
     private static final String CHART = "chart";
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\{\\{\\s*([\\p{L}_][\\p{L}\\p{N}_]*)\\.([^{}]+?)\\s*}}");
 
-    boolean isChart() {
+    public boolean isChart() {
         return query.equals(CHART);
     }
 
-    static List<Placeholder> in(String text) {
+    public static List<Placeholder> in(String text) {
         List<Placeholder> found = new ArrayList<>();
         Matcher matcher = PLACEHOLDER.matcher(text);
         while (matcher.find()) {

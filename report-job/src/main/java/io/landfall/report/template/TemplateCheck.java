@@ -11,7 +11,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.w3c.dom.Element;
 
 /** Finds the mistakes of a template without filling it. */
 public final class TemplateCheck {
@@ -34,22 +33,35 @@ public final class TemplateCheck {
     /** What is wrong, each with the text where it stands. */
     public static List<String> problems(Path template, Columns columns, Function<String, ChartFile> charts)
             throws IOException {
-        TemplateCheck check = new TemplateCheck(columns, charts);
         try (WordFile file = WordFile.open(template)) {
-            Stream.concat(Stream.of(file.body()), file.edges().stream()).forEach(check::look);
+            return Stream.concat(Stream.of(file.body()), file.edges().stream())
+                    .map(part -> Word.below(part, "p").stream()
+                            .map(paragraph -> new ParagraphText(paragraph).text())
+                            .toList())
+                    .flatMap(texts -> problems(String.valueOf(template.getFileName()), texts, columns, charts).stream())
+                    .distinct()
+                    .toList();
         } catch (ReportRefusedException e) {
             return List.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** What is wrong with the paragraphs or cells of a place, which are given in their order. */
+    public static List<String> problems(
+            String place, List<String> texts, Columns columns, Function<String, ChartFile> charts) {
+        TemplateCheck check = new TemplateCheck(columns, charts);
+        check.look(texts);
         return check.problems.stream()
                 .distinct()
-                .map(problem -> template.getFileName() + ": " + problem)
+                .map(problem -> place + ": " + problem)
                 .toList();
     }
 
-    private void look(Element text) {
+    private void look(List<String> texts) {
         Deque<Mark> open = new ArrayDeque<>();
-        for (Element paragraph : Word.below(text, "p")) {
-            for (Mark mark : Mark.in(paragraph)) {
+        for (String text : texts) {
+            Mark.ofColumn(text).ifPresent(mark -> attempt(() -> columns.of(mark.query())));
+            for (Mark mark : Mark.in(text)) {
                 if (!mark.ends()) {
                     open.push(mark);
                     attempt(() -> columns.of(mark.query()));
@@ -57,7 +69,7 @@ public final class TemplateCheck {
                     problems.add(mark.text() + " does not end the section that was begun last");
                 }
             }
-            Placeholder.in(new ParagraphText(paragraph).text()).forEach(this::look);
+            Placeholder.in(text).forEach(this::look);
         }
         open.forEach(mark -> problems.add(mark.text() + " has no end"));
     }

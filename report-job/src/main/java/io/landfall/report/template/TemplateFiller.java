@@ -1,8 +1,6 @@
 package io.landfall.report.template;
 
-import io.landfall.contract.message.Message;
 import io.landfall.report.document.Cell;
-import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.query.Scope;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -51,41 +49,28 @@ final class TemplateFiller {
     private void fill(List<Element> blocks, Scope scope) {
         int next = 0;
         while (next < blocks.size()) {
-            List<Mark> marks = Mark.in(blocks.get(next));
-            if (marks.isEmpty()) {
+            if (WordMark.in(blocks.get(next)).isEmpty()) {
                 fillBlock(blocks.get(next), scope);
                 next++;
             } else {
-                next = fillSection(blocks, next, marks, scope);
+                next = fillSection(blocks, next, scope);
             }
         }
     }
 
     /** Returns the index after the section. */
-    private int fillSection(List<Element> blocks, int first, List<Mark> marks, Scope scope) {
-        Mark opening = marks.get(0);
-        if (opening.ends()) {
-            throw new ReportRefusedException(Message.of("report.no-beginning")
-                    .with("mark", opening.text())
-                    .with("query", opening.query()));
-        }
-        int depth = 1;
-        for (int last = first; last < blocks.size(); last++) {
-            List<Mark> candidates = last == first ? marks.subList(1, marks.size()) : Mark.in(blocks.get(last));
-            for (Mark mark : candidates) {
-                if (mark.query().equals(opening.query())) {
-                    depth += mark.ends() ? -1 : 1;
-                    if (depth == 0) {
-                        mark.remove();
-                        opening.remove();
-                        section(opening, region(blocks, first, last), scope);
-                        return last + 1;
-                    }
-                }
-            }
-        }
-        throw new ReportRefusedException(
-                Message.of("report.no-end").with("mark", opening.text()).with("query", opening.query()));
+    private int fillSection(List<Element> blocks, int first, Scope scope) {
+        List<WordMark> marks = blocks.stream()
+                .skip(first)
+                .flatMap(block -> WordMark.in(block).stream())
+                .toList();
+        WordMark closing =
+                marks.get(Mark.endOfFirst(marks.stream().map(WordMark::mark).toList()));
+        int last = blocks.indexOf(closing.block());
+        closing.remove();
+        marks.get(0).remove();
+        section(marks.get(0).mark(), region(blocks, first, last), scope);
+        return last + 1;
     }
 
     /** The blocks of a section, without those that held only its marks. */
@@ -103,10 +88,9 @@ final class TemplateFiller {
     }
 
     private void section(Mark mark, List<Element> region, Scope scope) {
-        List<Integer> rows = scope.rows(mark.query());
-        if (mark.sign() == '#') {
-            repeat(mark.query(), rows, region, scope);
-        } else if (rows.isEmpty() == (mark.sign() == '^')) {
+        if (mark.repeats()) {
+            repeat(mark.query(), scope.rows(mark.query()), region, scope);
+        } else if (mark.holdsIn(scope)) {
             fill(region, scope);
         } else {
             region.forEach(Word::remove);
@@ -124,6 +108,7 @@ final class TemplateFiller {
         if (Word.is(block, "p")) {
             fillParagraph(block, scope);
         } else if (Word.is(block, "tbl")) {
+            new TableGrid(block).removeUnwanted(scope);
             fill(Word.children(block, "tr"), scope);
         } else if (Word.is(block, "tr")) {
             Optional<String> source = sourceOf(block, scope);
@@ -152,7 +137,7 @@ final class TemplateFiller {
         for (Element cell : Word.children(row, "tc")) {
             Deque<String> inside = new ArrayDeque<>();
             for (Element paragraph : Word.children(cell, "p")) {
-                for (Mark mark : Mark.in(paragraph)) {
+                for (Mark mark : Mark.in(new ParagraphText(paragraph).text())) {
                     if (mark.ends()) {
                         inside.poll();
                     } else {

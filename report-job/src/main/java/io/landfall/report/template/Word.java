@@ -45,7 +45,8 @@ final class Word {
     static List<Element> below(Element parent, String namespace, String name) {
         NodeList found = parent.getElementsByTagNameNS(namespace, name);
         List<Element> elements = new ArrayList<>();
-        for (int i = 0; i < found.getLength(); i++) {
+        int length = found.getLength(); // each call searches the rest of the tree
+        for (int i = 0; i < length; i++) {
             elements.add((Element) found.item(i));
         }
         return elements;

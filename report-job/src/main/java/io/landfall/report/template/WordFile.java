@@ -2,7 +2,6 @@ package io.landfall.report.template;
 
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,9 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
-import java.util.zip.ZipOutputStream;
 import org.apache.poi.UnsupportedFileFormatException;
 import org.apache.poi.ooxml.util.DocumentHelper;
 import org.apache.poi.openxml4j.exceptions.InvalidFormatException;
@@ -34,6 +30,7 @@ import org.xml.sax.SAXException;
 
 /** A Word file whose texts are changed. */
 final class WordFile implements AutoCloseable {
+    private static final int WORD_FONT_SIZE = 20;
     private static final String RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships/";
 
     private final OPCPackage file;
@@ -98,6 +95,21 @@ final class WordFile implements AutoCloseable {
         return levels;
     }
 
+    /** The size of usual text, in half points. */
+    int fontSize() {
+        Element all = styles.getDocumentElement();
+        int ofDocument = Word.below(all, "rPrDefault").stream()
+                .mapToInt(usual -> TableGrid.number(usual, "rPr", "sz", WORD_FONT_SIZE))
+                .findFirst()
+                .orElse(WORD_FONT_SIZE);
+        return Word.children(all, "style").stream()
+                .filter(style -> Word.attribute(style, "type").equals("paragraph")
+                        && Word.attribute(style, "default").equals("1"))
+                .mapToInt(style -> TableGrid.number(style, "rPr", "sz", ofDocument))
+                .findFirst()
+                .orElse(ofDocument);
+    }
+
     /** Keeps a picture, and returns the name by which the text refers to it. */
     String addPicture(byte[] png) throws IOException {
         try {
@@ -122,16 +134,7 @@ final class WordFile implements AutoCloseable {
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         file.save(bytes);
-        ZipOutputStream timeless = new ZipOutputStream(target);
-        try (ZipInputStream parts = new ZipInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
-            for (ZipEntry part = parts.getNextEntry(); part != null; part = parts.getNextEntry()) {
-                ZipEntry copy = new ZipEntry(part.getName());
-                copy.setTime(0);
-                timeless.putNextEntry(copy);
-                parts.transferTo(timeless);
-            }
-        }
-        timeless.finish();
+        TimelessZip.copy(bytes.toByteArray(), target);
     }
 
     private void describe(String title) throws IOException {

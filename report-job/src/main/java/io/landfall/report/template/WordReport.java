@@ -1,10 +1,6 @@
 package io.landfall.report.template;
 
-import io.landfall.contract.form.ChartFile;
-import io.landfall.report.chart.ChartMaker;
-import io.landfall.report.chart.ChartPicture;
 import io.landfall.report.document.Chart;
-import io.landfall.report.document.HeatChart;
 import io.landfall.report.query.FormQueries;
 import io.landfall.report.query.ReportSource;
 import io.landfall.report.query.Results;
@@ -17,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.apache.poi.ooxml.util.DocumentHelper;
 import org.w3c.dom.Element;
@@ -28,10 +23,7 @@ import org.xml.sax.SAXException;
 public final class WordReport implements AutoCloseable {
     private static final double TWIPS_A_POINT = 20;
     private static final int EMU_A_POINT = 12_700;
-    private static final double POINTS_A_CENTIMETRE = 72 / 2.54;
-    private static final double FIELD_EDGES = 2;
-    private static final double FIELD_ROW = 0.45;
-    private static final double HIGHEST_FIELD = 20;
+
     private static final double CELL_MARGINS = 216;
     private static final String PICTURE = """
             <w:r xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"\
@@ -49,8 +41,7 @@ public final class WordReport implements AutoCloseable {
             </wp:inline></w:drawing></w:r>""";
 
     private final WordFile file;
-    private final Results queries;
-    private final Formats formats;
+    private final FormCharts pictures;
     private final String language;
     private final String title;
     private final String fileName;
@@ -62,8 +53,7 @@ public final class WordReport implements AutoCloseable {
     private WordReport(
             WordFile file, Results queries, Formats formats, String language, String title, String fileName) {
         this.file = file;
-        this.queries = queries;
-        this.formats = formats;
+        this.pictures = new FormCharts(queries, formats, language);
         this.language = language;
         this.title = formats.fill(title, new Scope(queries::result));
         this.fileName = fileName.isEmpty() ? this.title : formats.fill(fileName, new Scope(queries::result));
@@ -78,7 +68,7 @@ public final class WordReport implements AutoCloseable {
         WordReport report = fill(
                 source.form().template(language),
                 queries,
-                new Formats(language, source.form().file().formats()),
+                Formats.of(source, queries),
                 language,
                 source.form().file().title().in(language),
                 source.form().file().fileName().in(language));
@@ -119,6 +109,7 @@ public final class WordReport implements AutoCloseable {
         Element body = report.file.body();
         report.filler.fill(body, scope);
         report.file.edges().forEach(edge -> report.filler.fill(edge, scope));
+        Word.below(body, "tbl").forEach(new NumberFit(report.filler.cells(), report.file.fontSize())::fit);
         Fields.renew(body);
         report.contents = Contents.renew(body, report.file.headings());
         int id = 1;
@@ -168,23 +159,16 @@ public final class WordReport implements AutoCloseable {
     }
 
     private void chart(String name, Scope scope, Element paragraph) {
-        ChartFile chart = queries.chart(name);
-        List<Chart> made = new ChartMaker(language)
-                .make(name, chart, scope, text -> formats.fill(text, scope)).stream()
-                        .filter(one -> !one.isEmpty())
-                        .toList();
-        if (made.isEmpty()) {
-            addText(paragraph, language.equals("ru") ? "Нет данных" : "No data");
+        double width = width(paragraph) / TWIPS_A_POINT;
+        Optional<FormCharts.Picture> picture = pictures.draw(name, scope, width);
+        if (picture.isEmpty()) {
+            addText(paragraph, pictures.noData());
             return;
         }
-        charts.addAll(made);
-        double width = width(paragraph) / TWIPS_A_POINT;
-        double height = (made.get(0) instanceof HeatChart cells
-                        ? Math.min(HIGHEST_FIELD, FIELD_EDGES + cells.rows().size() * FIELD_ROW)
-                        : chart.height())
-                * POINTS_A_CENTIMETRE;
+        charts.addAll(picture.get().charts());
+        double height = picture.get().height();
         try {
-            String id = file.addPicture(ChartPicture.png(made, width, height, Locale.forLanguageTag(language)));
+            String id = file.addPicture(picture.get().png().get());
             String xml = PICTURE.formatted((long) (width * EMU_A_POINT), (long) (height * EMU_A_POINT), id);
             Node run = DocumentHelper.readDocument(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8)))
                     .getDocumentElement();

@@ -44,7 +44,7 @@ class ChartMakerTest {
                 false,
                 false,
                 0);
-        return (CategoryChart) new ChartMaker("en")
+        return (CategoryChart) new ChartMaker("en", true)
                 .make("one", file, new Scope(query -> MONTHS), UnaryOperator.identity())
                 .get(0);
     }

@@ -1,0 +1,165 @@
+package io.landfall.report.excel;
+
+import io.landfall.contract.message.Message;
+import io.landfall.report.form.ReportRefusedException;
+import io.landfall.report.query.Results;
+import io.landfall.report.query.Scope;
+import io.landfall.report.template.FormCharts;
+import io.landfall.report.template.Formats;
+import io.landfall.report.template.TimelessZip;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.apache.poi.ss.usermodel.CellType;
+import org.apache.poi.ss.usermodel.DataFormatter;
+import org.apache.poi.ss.usermodel.FormulaEvaluator;
+import org.apache.poi.ss.usermodel.Sheet;
+import org.apache.poi.ss.util.CellAddress;
+import org.apache.poi.ss.util.CellRangeAddress;
+import org.apache.poi.xssf.usermodel.XSSFCell;
+import org.apache.poi.xssf.usermodel.XSSFName;
+import org.apache.poi.xssf.usermodel.XSSFSheet;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
+
+/** Makes a workbook from a template and the results of a form's queries. */
+public final class ExcelReport {
+    private static final int UNITS_A_CHARACTER = 256;
+
+    private final Path path;
+    private final Results results;
+    private final Formats formats;
+    private final String language;
+    private final Map<String, RowLayout> layouts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+    /** Takes the path of the template. */
+    public ExcelReport(Path path, Results results, Formats formats, String language) {
+        this.path = path;
+        this.results = results;
+        this.formats = formats;
+        this.language = language;
+    }
+
+    /**
+     * The filled workbook; the same results give the same bytes.
+     * @param remarks sentences for the end of the first sheet, asked for when the sheets are filled
+     * @throws ReportRefusedException if the template has a mistake
+     */
+    public byte[] fill(String title, Supplier<List<String>> remarks) throws IOException {
+        ByteArrayOutputStream filled = new ByteArrayOutputStream();
+        try (XSSFWorkbook template = ExcelTemplate.open(path);
+                XSSFWorkbook workbook = ExcelTemplate.open(path)) {
+            CellWriter writer = new CellWriter(workbook, formats, language);
+            fill(template, workbook, writer);
+            append(workbook, writer, remarks.get());
+            workbook.getProperties().getCoreProperties().setTitle(title);
+            workbook.write(filled);
+        }
+        // POI learns of array formulas only when it reads them.
+        try (XSSFWorkbook workbook = new XSSFWorkbook(new ByteArrayInputStream(filled.toByteArray()))) {
+            calculate(workbook);
+            filled.reset();
+            workbook.write(filled);
+        }
+        ByteArrayOutputStream timeless = new ByteArrayOutputStream();
+        TimelessZip.copy(filled.toByteArray(), timeless);
+        return timeless.toByteArray();
+    }
+
+    private void fill(XSSFWorkbook template, XSSFWorkbook workbook, CellWriter writer) {
+        Scope scope = new Scope(results::result);
+        FormCharts charts = new FormCharts(results, formats, language);
+        template.forEach(sheet -> layouts.put(sheet.getSheetName(), new RowLayout((XSSFSheet) sheet, scope)));
+        layouts.forEach((name, layout) -> {
+            References references = new References(layouts, layout);
+            XSSFSheet sheet = workbook.getSheet(name);
+            new SheetSettings(sheet, layout, references).move(text -> writer.edge(text, scope));
+            new SheetFiller(template.getSheet(name), sheet, references, writer, charts).fill(layout.copies());
+        });
+        References references = new References(layouts, layout(workbook.getSheetAt(0)));
+        for (XSSFName name : workbook.getAllNames()) {
+            String before = Objects.toString(name.getRefersToFormula(), "");
+            String moved = references.outside(before);
+            if (!moved.equals(before)
+                    && !before.contains("[")
+                    && !before.contains("#REF")) { // of other or deleted sheets
+                name.setRefersToFormula(moved);
+            }
+        }
+    }
+
+    private RowLayout layout(Sheet sheet) {
+        return Objects.requireNonNull(layouts.get(sheet.getSheetName()));
+    }
+
+    private static void append(XSSFWorkbook workbook, CellWriter writer, List<String> remarks) {
+        if (remarks.isEmpty()) {
+            return;
+        }
+        XSSFSheet sheet = workbook.getSheetAt(0);
+        Optional<CellRangeAddress> printed = Optional.ofNullable(workbook.getPrintArea(0))
+                .filter(area -> area.indexOf('!') == area.lastIndexOf('!'))
+                .map(area -> CellRangeAddress.valueOf(area.substring(area.indexOf('!') + 1)))
+                .filter(area -> area.getFirstRow() >= 0 && area.getFirstColumn() >= 0);
+        int column = printed.map(CellRangeAddress::getFirstColumn).orElse(0);
+        remarks.forEach(
+                remark -> writer.text(sheet.createRow(sheet.getLastRowNum() + 1).createCell(column), remark));
+        printed.ifPresent(area -> workbook.setPrintArea(
+                0,
+                column,
+                area.getLastColumn(),
+                area.getFirstRow(),
+                Math.max(area.getLastRow(), sheet.getLastRowNum())));
+    }
+
+    /** Gives each formula its value, for viewers that do not calculate. */
+    private void calculate(XSSFWorkbook workbook) {
+        FormulaEvaluator evaluator = workbook.getCreationHelper().createFormulaEvaluator();
+        CellWriter writer = new CellWriter(workbook, formats, language);
+        DataFormatter shown = new DataFormatter(Locale.ROOT);
+        shown.setUseCachedValuesForFormulaCells(true);
+        for (Sheet sheet : workbook) {
+            ExcelTemplate.cells(sheet).forEach(cell -> {
+                CellType type =
+                        cell.getCellType() == CellType.FORMULA ? calculate(cell, evaluator) : cell.getCellType();
+                if (type == CellType.NUMERIC
+                        && !"General".equals(cell.getCellStyle().getDataFormatString())
+                        && shown.formatCellValue(cell).length()
+                                >= sheet.getColumnWidth(cell.getColumnIndex()) / UNITS_A_CHARACTER) {
+                    writer.shrink(cell);
+                }
+            });
+        }
+    }
+
+    private CellType calculate(XSSFCell cell, FormulaEvaluator evaluator) {
+        try {
+            return evaluator.evaluateFormulaCell(cell);
+        } catch (RuntimeException
+                | StackOverflowError e) { // POI has no common type, and follows references by recursion
+            Throwable cause = e;
+            while (cause.getCause() != null) {
+                cause = cause.getCause();
+            }
+            int row = layout(cell.getSheet())
+                    .copies()
+                    .get(cell.getRowIndex())
+                    .origin()
+                    .index();
+            throw new ReportRefusedException(Message.of("form.not-calculated")
+                    .with("path", path)
+                    .with("cell", cell.getSheet().getSheetName() + "!" + new CellAddress(row, cell.getColumnIndex()))
+                    .with(
+                            "error",
+                            Objects.toString(
+                                    cause.getMessage(), cause.getClass().getSimpleName())));
+        }
+    }
+}

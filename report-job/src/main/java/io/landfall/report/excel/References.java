@@ -1,0 +1,174 @@
+package io.landfall.report.excel;
+
+import io.landfall.report.excel.RowLayout.Copy;
+import io.landfall.report.excel.RowLayout.Repetition;
+import io.landfall.report.excel.RowLayout.Run;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.poi.ss.util.CellReference;
+
+/** Rewrites the references in formulas of a template for the filled sheets. It works on the text: POI's formula shifter moves references, but does not extend a range over repeated rows. */
+final class References {
+    private static final Pattern TOKEN = Pattern.compile("""
+            "[^"]*+" | \\[[^\\]]*+]
+            | (?<function>[\\p{L}\\d_.]*+)\\( | \\)
+            | (?<sheet>(?:'[^']*+')++! | [\\p{L}\\d_.]++!)?
+              (?: (?<left>\\$?[A-Z]{1,3}\\$? | \\$?(?=\\d++:)) (?<top>\\d{1,7})
+                  (?: :(?<right>\\$?[A-Z]{0,3}\\$?) (?<bottom>\\d{1,7}) )? (?![\\p{L}\\d_.])
+                | [\\p{L}\\d_.$]++ )
+            """, Pattern.COMMENTS);
+
+    /** Functions for which several ranges mean the same as one. */
+    private static final Set<String> AGGREGATES = Set.of(
+            "SUM", "MIN", "MAX", "AVERAGE", "COUNT", "COUNTA", "PRODUCT", "MEDIAN", "STDEV", "SUMSQ", "SUBTOTAL");
+
+    /** POI knows no more arguments of these functions. */
+    private static final int MAX_ARGUMENTS = 28;
+
+    private final Map<String, RowLayout> sheets;
+    private final RowLayout own;
+
+    /** Takes the layouts by the names of their sheets, and that of the sheet with the formulas. */
+    References(Map<String, RowLayout> sheets, RowLayout own) {
+        this.sheets = sheets;
+        this.own = own;
+    }
+
+    /** The formula of a cell. */
+    String inCell(String formula, Copy row, int column) {
+        return rewrite(formula, (reference, function) -> {
+            RowLayout layout = layout(reference);
+            List<Repetition> within = layout.equals(own) ? row.within() : List.of();
+            boolean isAbove = reference
+                    .group()
+                    .equals(CellReference.convertNumToColString(column)
+                            + row.origin().index());
+            if (isAbove
+                    && !within.isEmpty()
+                    && within.get(within.size() - 1).first() == row.origin().index()) {
+                return reference.group("left") + row.index(); // as if filled down: a number or a balance goes on
+            }
+            if (!within.isEmpty() && isRunning(reference)) {
+                int first = layout.first(top(reference), within.subList(0, within.size() - 1));
+                return range(reference, new Run(first, layout.last(bottom(reference), within)));
+            }
+            return AGGREGATES.contains(function) ? arguments(reference, function, within) : moved(reference, within);
+        });
+    }
+
+    /** A formula or range outside the cells, such as the print area. */
+    String outside(String formula) {
+        return rewrite(formula, (reference, function) -> moved(reference, List.of()));
+    }
+
+    /** Ranges that cover all copies of their cells, and no others. */
+    String allCopies(String ranges, String separator) {
+        return rewrite(ranges, (reference, function) -> String.join(separator, runs(reference, List.of())));
+    }
+
+    /** The function is that of which the reference is a whole argument; empty if there is none. */
+    private static String rewrite(String formula, BiFunction<Matcher, String, String> change) {
+        Deque<String> functions = new ArrayDeque<>();
+        StringBuilder result = new StringBuilder();
+        Matcher token = TOKEN.matcher(formula);
+        while (token.find()) {
+            if (token.group("function") != null) {
+                functions.push(token.group("function").toUpperCase(Locale.ROOT));
+            } else if (token.group().equals(")")) {
+                functions.poll();
+            } else if (token.group("top") != null) {
+                boolean isArgument = !functions.isEmpty()
+                        && formula.substring(0, token.start()).matches("(?s).*[(,]\\s*")
+                        && formula.substring(token.end()).matches("(?s)\\s*[),].*");
+                token.appendReplacement(
+                        result, Matcher.quoteReplacement(change.apply(token, isArgument ? functions.getFirst() : "")));
+            }
+        }
+        return token.appendTail(result).toString();
+    }
+
+    /** Such as {@code D$5:D5}. */
+    private static boolean isRunning(Matcher reference) {
+        return reference.group("right") != null
+                && reference.group("left").endsWith("$")
+                && !reference.group("right").endsWith("$");
+    }
+
+    private String moved(Matcher reference, List<Repetition> within) {
+        RowLayout layout = layout(reference);
+        List<Repetition> around = around(reference, within);
+        int first = layout.first(top(reference), around);
+        return range(
+                reference,
+                new Run(
+                        first,
+                        reference.group("right") == null
+                                ? first
+                                : Math.max(first, layout.last(bottom(reference), around))));
+    }
+
+    /** In a repeated row, {@code D$5:D$5} means all its copies. */
+    private List<Repetition> around(Matcher reference, List<Repetition> within) {
+        boolean isFixed = reference.group("right") != null
+                && reference.group("left").endsWith("$")
+                && reference.group("right").endsWith("$");
+        boolean isOwnCopy = !within.isEmpty()
+                && layout(reference).copies(bottom(reference), within).stream()
+                        .limit(1)
+                        .anyMatch(copy -> copy.within().equals(within));
+        return isFixed && isOwnCopy ? within.subList(0, within.size() - 1) : within;
+    }
+
+    private String arguments(Matcher reference, String function, List<Repetition> within) {
+        List<String> runs = runs(reference, around(reference, within));
+        if (runs.size() <= MAX_ARGUMENTS || !Set.of("SUM", "MIN", "MAX").contains(function)) {
+            return String.join(",", runs);
+        }
+        List<String> parts = new ArrayList<>();
+        for (int i = 0; i < runs.size(); i += MAX_ARGUMENTS) {
+            parts.add(function + "(" + String.join(",", runs.subList(i, Math.min(runs.size(), i + MAX_ARGUMENTS)))
+                    + ")");
+        }
+        return String.join(",", parts);
+    }
+
+    private List<String> runs(Matcher reference, List<Repetition> within) {
+        return layout(reference).runs(top(reference), bottom(reference), within).stream()
+                .map(run -> range(reference, run))
+                .toList();
+    }
+
+    private static String range(Matcher reference, Run rows) {
+        String left = reference.group("left");
+        String start = Objects.toString(reference.group("sheet"), "") + left + (rows.first() + 1);
+        return reference.group("right") == null && rows.first() == rows.last()
+                ? start
+                : start + ":" + Objects.toString(reference.group("right"), left) + (rows.last() + 1);
+    }
+
+    private RowLayout layout(Matcher reference) {
+        String sheet = Objects.toString(reference.group("sheet"), "");
+        return sheets.getOrDefault(sheet.replaceAll("^'|'?!$", "").replace("''", "'"), own);
+    }
+
+    private static int top(Matcher reference) {
+        return Math.min(Integer.parseInt(reference.group("top")), second(reference)) - 1;
+    }
+
+    private static int bottom(Matcher reference) {
+        return Math.max(Integer.parseInt(reference.group("top")), second(reference)) - 1;
+    }
+
+    private static int second(Matcher reference) {
+        return Integer.parseInt(Objects.toString(reference.group("bottom"), reference.group("top")));
+    }
+}

@@ -1,0 +1,62 @@
+package io.landfall.report.job;
+
+import io.landfall.report.excel.ExcelReport;
+import io.landfall.report.outbox.Outbox;
+import io.landfall.report.query.FormQueries;
+import io.landfall.report.query.ReportSource;
+import io.landfall.report.query.Scope;
+import io.landfall.report.template.Formats;
+import io.landfall.report.template.WordReport;
+import io.landfall.report.xlsx.WorkbookReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The documents of a report in memory. A form has a Word template, an Excel template, or both.
+ * @param fileName what people call the documents, without the ending
+ * @param workbook the filled Excel template, or else the tables and charts of the Word document
+ */
+public record FilledForm(
+        String title, String fileName, String language, Optional<WordReport> word, Outbox.Content workbook)
+        implements AutoCloseable {
+
+    /** Runs the queries and fills the templates. */
+    public static FilledForm of(ReportSource source, FormQueries queries) throws IOException {
+        String language = source.language();
+        Optional<Path> template = source.form().workbook(language);
+        if (template.isEmpty()) {
+            WordReport word = WordReport.of(source, queries);
+            return new FilledForm(
+                    word.title(),
+                    word.fileName(),
+                    language,
+                    Optional.of(word),
+                    target -> WorkbookReport.write(word.title(), word.outline(), target));
+        }
+        Optional<WordReport> word = Files.exists(source.form().template(language))
+                ? Optional.of(WordReport.of(source, queries))
+                : Optional.empty();
+        Formats formats = Formats.of(source, queries);
+        Scope scope = new Scope(queries::result);
+        String title = formats.fill(source.form().file().title().in(language), scope);
+        String fileName = formats.fill(source.form().file().fileName().in(language), scope);
+        byte[] workbook = new ExcelReport(template.get(), queries, formats, language)
+                .fill(
+                        title,
+                        () -> queries.hasReadRemarks()
+                                ? List.of()
+                                : queries.remarks().stream()
+                                        .map(remark -> remark.in(language))
+                                        .toList());
+        return new FilledForm(
+                title, fileName.isEmpty() ? title : fileName, language, word, target -> target.write(workbook));
+    }
+
+    @Override
+    public void close() {
+        word.ifPresent(WordReport::close);
+    }
+}

@@ -1,0 +1,81 @@
+package io.landfall.report.query;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.spark.sql.Row;
+import org.apache.spark.sql.RowFactory;
+
+/** What a report calls the columns of its dataset, in its language: the table {@code column_labels}. */
+final class Labels {
+    static final String COLUMNS =
+            "column_name STRING, roles ARRAY<STRING>, channel_no INT, label STRING, unit STRING, label_and_unit STRING";
+
+    private static final Pattern WITH_UNIT = Pattern.compile("(.*\\S)\\s*[(\\[]([^()\\[\\]]{1,16})[)\\]]");
+    private static final Predicate<String> IS_CYRILLIC =
+            Pattern.compile("\\p{IsCyrillic}").asPredicate();
+
+    private final ReportSource source;
+
+    Labels(ReportSource source) {
+        this.source = source;
+    }
+
+    /** A title without its unit; the unit is empty if there is none. */
+    record Label(String title, String unit) {
+        String whole() {
+            return unit.isEmpty() ? title : title + ", " + unit;
+        }
+    }
+
+    /** A Russian report prefers a Russian header to a title that is not Russian. */
+    Label of(Column column) {
+        String unit = column.unit().orElse("");
+        Optional<String> declared = source.names().label(column.name(), source.language());
+        boolean takesHeader = source.language().equals("ru")
+                && !IS_CYRILLIC.test(column.title())
+                && IS_CYRILLIC.test(column.source());
+        String title = declared.orElse(takesHeader ? column.source() : column.title());
+        Matcher parts = WITH_UNIT.matcher(title);
+        if (parts.matches()
+                && (declared.isPresent() || takesHeader || parts.group(2).equals(unit))) {
+            return new Label(parts.group(1), declared.isEmpty() && mayBeConverted(column) ? unit : parts.group(2));
+        }
+        return new Label(title.replaceFirst(",\\s*" + Pattern.quote(unit) + "$", ""), unit);
+    }
+
+    /** The unit in the header is that of the file, which is not that of converted values. */
+    private boolean mayBeConverted(Column column) {
+        DatasetContract contract = source.contract();
+        return column.unit().isPresent()
+                && (!contract.preprocess().isEmpty() || contract.sql().isPresent());
+    }
+
+    List<Row> rows() {
+        List<Column> channels = source.channels();
+        List<Row> rows = new ArrayList<>();
+        for (Column column : source.contract().columns()) {
+            Label label = of(column);
+            String[] roles = source.binding().columns().entrySet().stream()
+                    .filter(role -> role.getValue().equals(column.name()))
+                    .map(Map.Entry::getKey)
+                    .sorted()
+                    .toArray(String[]::new);
+            int channel = channels.indexOf(column);
+            rows.add(RowFactory.create(
+                    column.name(),
+                    roles,
+                    channel < 0 ? null : channel + 1,
+                    label.title(),
+                    label.unit(),
+                    label.whole()));
+        }
+        return rows;
+    }
+}
