@@ -64,7 +64,7 @@ class FormFolderTest {
         write("form.yaml", "title: Letter\ncolums: {}\n");
         assertThatThrownBy(() -> FormFolder.read(forms, "letter"))
                 .hasMessageEndingWith(
-                        "form.yaml:2: colums is unknown; there are charts, columns, fileName, formats, language, options, title");
+                        "form.yaml:2: colums is unknown; there are charts, columns, fields, fileName, formats, language, options, outbox, title");
         write("form.yaml", "title: Letter\ncharts:\n  one: {kind: pie}\n");
         assertThatThrownBy(() -> FormFolder.read(forms, "letter")).hasMessageContaining("form.yaml:3: ");
     }
