@@ -55,6 +55,9 @@
   @elseif(isBehind)
     <p class="hint" id="totals-behind">${texts.get(shown.isEmpty() ? "overview.counting" : "overview.behind")}</p>
   @endif
+  @if(!contract.senders().all().isEmpty())
+    <p id="to-senders"><a href="/datasets/${contract.dataset()}/senders">${texts.get("deliveries.open")}</a></p>
+  @endif
   @template.needs(texts = texts, contract = contract, shown = shown, needs = needs)
   @if(shown.isPresent() && !shown.get().grid().periods().isEmpty())
     @template.totals(texts = texts, table = shown.get())

@@ -3,6 +3,7 @@
 @import io.landfall.bot.deployment.Deployments
 @import io.landfall.bot.event.LastSeen
 @import io.landfall.bot.file.FileStates
+@import io.landfall.bot.mail.MailFailures
 @import io.landfall.bot.mount.Mounts
 @import io.landfall.bot.service.Services
 @import io.landfall.bot.text.Texts
@@ -19,11 +20,15 @@
 @param List<LastSeen.Part> parts
 @param Map<String, Long> waiting
 @param Optional<List<String>> addresses
+@param List<MailFailures.Failure> unsent
 @param List<Deployments.Ended> deployments
 @param List<CommandRecords.Recorded> commands
 @template.layout(texts = texts, person = person, title = texts.get("system"), content = @`
   <h1>${texts.get("system")}</h1>
-  @if(services.isEmpty())
+  @for(MailFailures.Failure mail : unsent)
+    <p class="message failed"><span class="state">${texts.get("mail")}</span><br><bdi>${mail.inWords(texts)}</bdi></p>
+  @endfor
+  @if(services.isEmpty() && unsent.isEmpty())
     <p class="stored"><span class="state">${texts.get("system.well")}</span></p>
   @else
     @for(Services.Service service : services)

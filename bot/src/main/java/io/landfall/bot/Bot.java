@@ -40,6 +40,7 @@ import io.landfall.bot.file.UnusualButtons;
 import io.landfall.bot.file.WaitingFiles;
 import io.landfall.bot.incoming.AnswerUpdates;
 import io.landfall.bot.incoming.StoreUpdates;
+import io.landfall.bot.mail.MailFailures;
 import io.landfall.bot.mail.Mails;
 import io.landfall.bot.mount.MountNotifier;
 import io.landfall.bot.mount.Mounts;
@@ -59,6 +60,9 @@ import io.landfall.bot.person.CommandRecords;
 import io.landfall.bot.person.Persons;
 import io.landfall.bot.picture.PicturePages;
 import io.landfall.bot.receipt.Receipts;
+import io.landfall.bot.receipt.Reminders;
+import io.landfall.bot.receipt.SendReceipts;
+import io.landfall.bot.receipt.SenderMessages;
 import io.landfall.bot.report.GoneDocuments;
 import io.landfall.bot.report.OutboxDocuments;
 import io.landfall.bot.report.ReportCommand;
@@ -69,6 +73,8 @@ import io.landfall.bot.rows.RejectPages;
 import io.landfall.bot.rows.SamplePages;
 import io.landfall.bot.schedule.Excuses;
 import io.landfall.bot.schedule.WatchDatasets;
+import io.landfall.bot.sender.ContactPages;
+import io.landfall.bot.sender.DeliveryPage;
 import io.landfall.bot.service.ServiceNotifier;
 import io.landfall.bot.service.Services;
 import io.landfall.bot.status.BotStatusCommand;
@@ -146,6 +152,8 @@ final class Bot implements AutoCloseable {
     private final KeptTotals totals;
     private final KeptFileTotals fileTotals;
     private final Receipts receipts;
+    private final SendReceipts sendReceipts;
+    private final Reminders reminders;
     private final List<WebFeature> pages;
     private final List<BackgroundWorker> workers = new ArrayList<>();
 
@@ -158,7 +166,14 @@ final class Bot implements AutoCloseable {
         this.chats = new Chats(settings.chats(), clock);
         this.datasets = new Datasets(database);
         this.deliveries = new ReportDeliveries(messages, events, datasets, clock);
-        this.mails = new Mails(database, settings.mail(), new OutboxDocuments(settings.outbox()), clock);
+        this.hdfs = WebHdfsFiles.at(settings.webHdfs(), settings.hdfs());
+        this.mails = new Mails(
+                database,
+                settings.mail(),
+                new OutboxDocuments(settings.outbox()),
+                hdfs,
+                new MailFailures(chats, messages),
+                clock);
         this.lastSeen = new LastSeen();
         this.persons = new Persons(settings.allowed(), clock);
         this.records = new CommandRecords(clock);
@@ -176,10 +191,12 @@ final class Bot implements AutoCloseable {
 
         this.changes = new PageChanges(clock);
         this.webCommands = new WebCommands(database, events, records, clock);
-        this.hdfs = WebHdfsFiles.at(settings.webHdfs(), settings.hdfs());
         this.totals = new KeptTotals(database, settings.rows(), changes::touch, clock);
         this.fileTotals = new KeptFileTotals(settings.rows(), clock);
         this.receipts = new Receipts(datasets, fileTotals);
+        SenderMessages toSenders = new SenderMessages(mails, messages);
+        this.sendReceipts = new SendReceipts(database, datasets, receipts, toSenders, events, clock);
+        this.reminders = new Reminders(database, datasets, totals, toSenders, clock);
         this.watchDatasets = new WatchDatasets(database, datasets, hdfs, totals, changes::touch, events, files, clock);
 
         this.fileNotifier =
@@ -189,7 +206,7 @@ final class Bot implements AutoCloseable {
         this.pages = webFeatures();
         this.takeEvents = new TakeEvents(database, lastSeen, reactions(), clock);
         Commands words = new Commands(commands, buttons(), sentFiles, messages, records, () -> name);
-        this.answerUpdates = new AnswerUpdates(database, persons, records, words, messages, chats, clock);
+        this.answerUpdates = new AnswerUpdates(database, persons, datasets, records, words, messages, chats, clock);
     }
 
     private List<BotCommand> chatCommands() {
@@ -239,6 +256,8 @@ final class Bot implements AutoCloseable {
                         datasets,
                         key -> database.inTransaction(transaction -> files.named(transaction, key))),
                 new OverviewPages(database, datasets, totals, new Attention(datasets), clock),
+                new DeliveryPage(database, datasets, totals, clock),
+                new ContactPages(database, datasets, webCommands, messages, mails.areOn(), () -> name, clock),
                 new DatasetPages(database, datasets, paused, hdfs, webCommands),
                 new MessagePages(hdfs, settings.kafka(), webCommands),
                 new PicturePages(settings.rows(), datasets),
@@ -253,6 +272,7 @@ final class Bot implements AutoCloseable {
                 webCommands,
                 datasets,
                 fileNotifier,
+                sendReceipts,
                 new MountNotifier(new Mounts(), mails, chats, messages),
                 new ServiceNotifier(new Services(), mails, chats, messages),
                 new DeploymentNotifier(new Deployments(), chats, messages),
@@ -318,6 +338,18 @@ final class Bot implements AutoCloseable {
         return new GoneDocuments(database, reports, new OutboxDocuments(settings.outbox()), changes);
     }
 
+    SendReceipts sendReceipts() {
+        return sendReceipts;
+    }
+
+    Reminders reminders() {
+        return reminders;
+    }
+
+    Mails mails() {
+        return mails;
+    }
+
     ExpiredRows expiredRows() {
         return new ExpiredRows(datasets, hdfs, changes);
     }
@@ -367,7 +399,9 @@ final class Bot implements AutoCloseable {
         workers.add(BackgroundWorker.start("publish", toPublish, publish::publishWaiting));
         workers.add(BackgroundWorker.start("totals", totals.signal(), totals::refresh));
         workers.add(BackgroundWorker.start("file-totals", fileTotals.signal(), fileTotals::refresh));
-        work("mail", mails::sendNext);
+        workers.add(BackgroundWorker.start("mail", mails.signal(), mails::sendNext));
+        work("receipts", sendReceipts::sendDue);
+        work("reminders", reminders::sendDue);
         work("digests", digests::showChanged);
         work("waiting-files", waitingFiles::check);
         work("gone-documents", goneDocuments()::check);

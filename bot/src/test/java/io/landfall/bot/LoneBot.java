@@ -34,7 +34,7 @@ final class LoneBot implements AutoCloseable {
     private final SendMessages send;
 
     private static final ObjectMapper UPDATES = new ObjectMapper();
-    private static final MailAccount MAIL =
+    static final MailAccount MAIL =
             new MailAccount(URI.create("smtp://127.0.0.1:1"), "", "landfall@example.org", List.of());
 
     /** A bot on the database of a folder with these subscribed chats. */
@@ -54,6 +54,11 @@ final class LoneBot implements AutoCloseable {
 
     /** A bot that finds the published rows here. */
     LoneBot(Path folder, URI webHdfs, Optional<URI> webAddress, RowsDatabase rows, Long... chats) {
+        this(folder, webHdfs, webAddress, rows, MAIL, chats);
+    }
+
+    /** A bot that sends mail with this account. */
+    LoneBot(Path folder, URI webHdfs, Optional<URI> webAddress, RowsDatabase rows, MailAccount mail, Long... chats) {
         BotSettings settings = new BotSettings(
                 "local",
                 URI.create("http://127.0.0.1"),
@@ -63,7 +68,7 @@ final class LoneBot implements AutoCloseable {
                 TestDatabase.url(folder),
                 TestDatabase.password(),
                 "",
-                Optional.of(MAIL),
+                Optional.of(mail),
                 folder,
                 folder.resolve("inbox"),
                 "",

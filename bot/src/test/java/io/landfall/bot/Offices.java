@@ -1,5 +1,6 @@
 package io.landfall.bot;
 
+import io.landfall.bot.mail.MailAccount;
 import io.landfall.bot.table.RowsDatabase;
 import io.landfall.bot.web.WebServer;
 import io.landfall.contract.command.Verb;
@@ -56,22 +57,31 @@ final class Offices implements AutoCloseable {
 
     final LoneBot lone;
     final List<StageEvent> published = new CopyOnWriteArrayList<>();
-    private final NameNodeStub hdfs = new NameNodeStub();
+    final NameNodeStub hdfs = new NameNodeStub();
     private final WebServer server;
     private final HttpClient client = HttpClient.newHttpClient();
     private int files;
 
     Offices(Path folder, String contract) throws Exception {
+        this(folder, contract, LoneBot.MAIL);
+    }
+
+    /** In the folder of an earlier one it is that bot after a restart. */
+    Offices(Path folder, String contract, MailAccount mail) throws Exception {
         lone = new LoneBot(
                 folder,
                 hdfs.address(),
                 Optional.empty(),
-                new RowsDatabase(TestDatabase.url(folder), TestDatabase.password()));
-        for (String script : List.of("schema.sql", "names.sql")) {
-            sql(Files.readString(Path.of("../publish/src/main/resources/io/landfall/publish/postgres", script)));
+                new RowsDatabase(TestDatabase.url(folder), TestDatabase.password()),
+                mail);
+        if (!lone.database.inTransaction(
+                transaction -> transaction.exists("select 1 from pg_tables where tablename = 'climate_daily'"))) {
+            for (String script : List.of("schema.sql", "names.sql")) {
+                sql(Files.readString(Path.of("../publish/src/main/resources/io/landfall/publish/postgres", script)));
+            }
+            sql(
+                    "create table landfall.climate_daily (day date, amount float8, _file integer, _row bigint); insert into landfall.tables values ('climate_daily', 'climate-daily')");
         }
-        sql(
-                "create table landfall.climate_daily (day date, amount float8, _file integer, _row bigint); insert into landfall.tables values ('climate_daily', 'climate-daily')");
         String sha256 = HexFormat.of()
                 .formatHex(MessageDigest.getInstance("SHA-256").digest(contract.getBytes(StandardCharsets.UTF_8)));
         hdfs.write(Layout.contract(DATASET, sha256), contract);

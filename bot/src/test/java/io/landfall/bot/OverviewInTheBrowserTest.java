@@ -2,11 +2,13 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.bot.outgoing.FakeMessenger;
 import io.landfall.chat.Browser;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.WebElement;
 
 /** The overview and the list of what needs attention, in a real browser. */
 class OverviewInTheBrowserTest {
@@ -82,6 +85,50 @@ class OverviewInTheBrowserTest {
     private Map<String, String> sent(String verb) {
         browser.await("#notice", verb + " done");
         return offices.commands().get(offices.commands().size() - 1).arguments();
+    }
+
+    @Test
+    void showsWhatBecameOfEachDeliveryAndSetsAContact() throws Exception {
+        offices.sql(
+                "update landfall.files set arrived_at = case name when 'south 1.csv' then timestamptz '2026-02-05 15:01Z' when 'north 1.csv' then '2026-02-05 15:00Z' else '2026-03-01 10:00Z' end");
+        offices.sql(
+                "update landed_file set arrived_at = case stage when 'FAILED' then timestamptz '2026-03-01 10:00Z' else '2026-02-01 10:00Z' end");
+        offices.sql(
+                "update landfall.files set rejected = 2 where name = 'north 2.csv'; update landed_file set in_attention = true where name = 'north 2.csv'");
+        offices.store("loaded later.csv", "North", "2025-12-10", 1, 1);
+        offices.look();
+        offices.lone.bot.talk(new FakeMessenger(), id -> InputStream.nullInputStream(), "landfall_bot");
+        open(Offices.PAGE);
+        browser.await("#to-senders a", "Senders").click();
+        browser.await("#deliveries a", "North").click();
+        browser.await("#contact label", "Remind once").click();
+        browser.all("[name=email]").get(0).sendKeys("north@example.org");
+        browser.await("#contact button", "Save").click();
+        browser.await("#notice", "Saved.").click();
+        assertThat(PageFit.problems(browser, "contact")).isEmpty();
+        browser.await("#invite", "Make an invitation").click();
+        browser.await("dialog[open]", "works once");
+        assertThat(browser.all("dialog[open] input").get(0).getDomProperty("value"))
+                .startsWith("https://t.me/landfall_bot?start=");
+        browser.screenshot("invitation");
+
+        open(Offices.PAGE + "/senders");
+        browser.await("#deliveries th", "receipts, reminders");
+        assertThat(browser.all("#deliveries .state"))
+                .extracting(WebElement::getText)
+                .containsExactly(
+                        "needs correction",
+                        "delivered",
+                        "delivered",
+                        "needs correction",
+                        "late",
+                        "missing",
+                        "expected",
+                        "missing",
+                        "missing");
+        assertThat(PageFit.problems(browser, "senders")).isEmpty();
+        browser.await("#deliveries a", "needs correction").click();
+        browser.await("h1", "north 2.csv");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.landfall.bot.incoming;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.DatabaseException;
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.outgoing.Chats;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.OutgoingMessages;
@@ -28,6 +29,7 @@ public final class AnswerUpdates {
     private final IncomingUpdates updates;
     private final RefusedUsers refusedUsers;
     private final Entrance entrance;
+    private final SenderChats senders;
     private final CommandRecords records;
     private final IncomingHandler handler;
     private final OutgoingMessages messages;
@@ -37,6 +39,7 @@ public final class AnswerUpdates {
     public AnswerUpdates(
             Database database,
             Persons persons,
+            Datasets datasets,
             CommandRecords records,
             IncomingHandler handler,
             OutgoingMessages messages,
@@ -46,6 +49,7 @@ public final class AnswerUpdates {
         this.updates = new IncomingUpdates(clock);
         this.refusedUsers = new RefusedUsers(clock);
         this.entrance = new Entrance(persons, refusedUsers, records, messages);
+        this.senders = new SenderChats(persons, datasets, handler, messages, clock);
         this.records = records;
         this.handler = handler;
         this.messages = messages;
@@ -88,6 +92,9 @@ public final class AnswerUpdates {
     }
 
     private void react(Transaction transaction, String key, Incoming incoming) {
+        if (senders.answer(transaction, key, incoming)) {
+            return;
+        }
         if (incoming instanceof Incoming.TextMessage said) {
             if (!isForTheBot(said)) {
                 return;

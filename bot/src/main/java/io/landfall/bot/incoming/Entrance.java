@@ -49,14 +49,15 @@ final class Entrance {
     }
 
     private Optional<Person> invited(Transaction transaction, Incoming.TextMessage said) {
+        return invitation(said)
+                .flatMap(code -> persons.accept(
+                        transaction, code, said.userId(), said.userName().orElse("")));
+    }
+
+    /** The code of the invitation that a message brings. */
+    static Optional<String> invitation(Incoming.TextMessage said) {
         Matcher invitation = INVITATION.matcher(said.text());
-        return said.looksLikeCommand() && invitation.matches()
-                ? persons.accept(
-                        transaction,
-                        invitation.group(1),
-                        said.userId(),
-                        said.userName().orElse(""))
-                : Optional.empty();
+        return said.looksLikeCommand() && invitation.matches() ? Optional.of(invitation.group(1)) : Optional.empty();
     }
 
     private void refuse(Transaction transaction, String key, Incoming.TextMessage said, boolean anonymous) {

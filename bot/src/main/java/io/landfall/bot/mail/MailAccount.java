@@ -39,7 +39,7 @@ public record MailAccount(URI server, String password, String from, List<String>
     }
 
     /** Whether mail can be sent to this. */
-    static boolean isAddress(String text) {
+    public static boolean isAddress(String text) {
         return text.matches(ADDRESS);
     }
 

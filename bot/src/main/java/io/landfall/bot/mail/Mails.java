@@ -7,18 +7,11 @@ import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.telegram.DocumentSource;
 import io.landfall.bot.telegram.UndeliverableException;
 import io.landfall.bot.worker.Backoff;
+import io.landfall.bot.worker.Signal;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.text.UntrustedText;
-import jakarta.activation.DataHandler;
-import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
-import jakarta.mail.Session;
-import jakarta.mail.Transport;
-import jakarta.mail.internet.InternetAddress;
-import jakarta.mail.internet.MimeBodyPart;
-import jakarta.mail.internet.MimeMessage;
-import jakarta.mail.internet.MimeMultipart;
-import jakarta.mail.util.ByteArrayDataSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -26,14 +19,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports and alarms for people without Telegram. What is to be sent is kept in the database until a server has taken it. If
+ * Reports, alarms, receipts and reminders by e-mail. What is to be sent is kept in the database until a server has taken it. If
  * the process dies just then, the mail comes twice.
  */
 public final class Mails {
@@ -44,18 +36,33 @@ public final class Mails {
     private static final int MOST_TRIES = 1_440;
 
     private static final int LONGEST_SUBJECT = 200;
-    private static final String PATIENCE_MILLIS = "30000";
+
+    /** A mail that has failed so often, for some minutes, is reported while it still waits. */
+    private static final int MAX_SILENT_TRIES = 12;
+
+    /** Providers block an account after many wrong logins. */
+    private static final Duration ACCOUNT_PAUSE = Duration.ofHours(1);
 
     private final Database database;
     private final Optional<MailAccount> account;
-    private final DocumentSource documents;
+    private final Optional<SmtpClient> client;
+    private final MailFailures failures;
     private final Clock clock;
+    private final Signal queued = new Signal();
+    private volatile Instant pausedUntil = Instant.MIN;
 
     /** Sends nothing if there is no account. */
-    public Mails(Database database, Optional<MailAccount> account, DocumentSource documents, Clock clock) {
+    public Mails(
+            Database database,
+            Optional<MailAccount> account,
+            DocumentSource documents,
+            LedgerFiles tables,
+            MailFailures failures,
+            Clock clock) {
         this.database = database;
         this.account = account;
-        this.documents = documents;
+        this.client = account.map(known -> new SmtpClient(known, documents, tables));
+        this.failures = failures;
         this.clock = clock;
     }
 
@@ -74,7 +81,18 @@ public final class Mails {
         }
         Set<String> addresses = new TreeSet<>(account.get().to());
         addresses.addAll(added(transaction));
-        for (String address : addresses) {
+        addresses.forEach(address -> putTo(transaction, address, subject, content));
+    }
+
+    /** Is raised when there is a new mail. */
+    public Signal signal() {
+        return queued;
+    }
+
+    /** Wants a mail to one address, with a text, a report or a table. */
+    public void putTo(Transaction transaction, String address, String subject, Content content) {
+        if (areOn()) {
+            transaction.afterCommit(queued::raise);
             transaction.update(
                     "insert into outgoing_mail (address, subject, content, due_at) values (?, ?, ?, ?)",
                     address,
@@ -99,6 +117,7 @@ public final class Mails {
         if (!MailAccount.isAddress(address)) {
             return false;
         }
+        MailFailures.end(transaction, address);
         transaction.update("delete from mail_address where address = ?", address);
         if (isWanted) {
             transaction.update("insert into mail_address (address) values (?)", address);
@@ -115,7 +134,7 @@ public final class Mails {
 
     /** Sends the next mail; returns how long there will be nothing to do. */
     public Duration sendNext() {
-        Optional<Waiting> next = account.isEmpty()
+        Optional<Waiting> next = account.isEmpty() || clock.instant().isBefore(pausedUntil)
                 ? Optional.empty()
                 : database.inTransaction(transaction -> transaction.first(
                         "select * from outgoing_mail where due_at <= ? order by seq fetch first 1 rows only",
@@ -131,13 +150,17 @@ public final class Mails {
         }
         Waiting mail = next.get();
         try {
-            send(account.orElseThrow(), mail);
+            client.orElseThrow().send(mail.address(), mail.subject(), mail.content());
             remove(mail);
+            database.change(transaction -> {
+                MailFailures.end(transaction, mail.address());
+                MailFailures.end(transaction, MailFailures.ALL);
+            });
         } catch (UndeliverableException e) {
             LOG.error("the mail \"{}\" to {} is given up: {}", mail.subject(), mail.address(), e.getMessage());
             remove(mail);
         } catch (MessagingException | IOException e) {
-            postpone(mail, e);
+            failed(mail, SmtpFailure.of(e));
         }
         return Duration.ZERO;
     }
@@ -146,70 +169,36 @@ public final class Mails {
         database.change(transaction -> transaction.update("delete from outgoing_mail where seq = ?", mail.number()));
     }
 
-    private void postpone(Waiting mail, Exception problem) {
-        if (mail.attempts() >= MOST_TRIES) {
-            LOG.error("the mail \"{}\" to {} is given up", mail.subject(), mail.address(), problem);
+    private void failed(Waiting mail, SmtpFailure failure) {
+        if (failure.kind() == SmtpFailure.Kind.ACCOUNT) {
+            pausedUntil = clock.instant().plus(ACCOUNT_PAUSE);
+            LOG.error(
+                    "the mail server refuses the account, so all mail waits until {}: {}",
+                    pausedUntil,
+                    failure.reason());
+            report(MailFailures.ALL, failure);
+        } else if (failure.kind() == SmtpFailure.Kind.MAIL || mail.attempts() >= MOST_TRIES) {
+            LOG.error("the mail \"{}\" to {} is given up: {}", mail.subject(), mail.address(), failure.reason());
+            report(mail.address(), failure);
             remove(mail);
-            return;
+        } else {
+            postpone(mail, failure);
+        }
+    }
+
+    private void report(String address, SmtpFailure failure) {
+        database.change(transaction -> failures.report(transaction, address, failure.reason(), clock.instant()));
+    }
+
+    private void postpone(Waiting mail, SmtpFailure failure) {
+        if (mail.attempts() == MAX_SILENT_TRIES) {
+            report(mail.address(), failure);
         }
         Duration pause = Backoff.after(mail.attempts() + 1);
-        LOG.warn("the mail \"{}\" to {} waits: {}", mail.subject(), mail.address(), problem.toString());
+        LOG.warn("the mail \"{}\" to {} waits: {}", mail.subject(), mail.address(), failure.reason());
         database.change(transaction -> transaction.update(
                 "update outgoing_mail set attempts = attempts + 1, due_at = ? where seq = ?",
                 clock.instant().plus(pause),
                 mail.number()));
-    }
-
-    private void send(MailAccount sender, Waiting mail) throws MessagingException, IOException, UndeliverableException {
-        Session session = Session.getInstance(properties(sender));
-        MimeMessage message = new MimeMessage(session);
-        message.setFrom(new InternetAddress(sender.from()));
-        message.setRecipient(Message.RecipientType.TO, new InternetAddress(mail.address()));
-        message.setSubject(mail.subject(), StandardCharsets.UTF_8.name());
-        MimeMultipart parts = new MimeMultipart();
-        Content.Report report = mail.content() instanceof Content.Report of ? of : null;
-        parts.addBodyPart(text(report == null ? ((Content.Text) mail.content()).html() : report.caption()));
-        for (Content.Document document : report == null ? List.<Content.Document>of() : report.documents()) {
-            MimeBodyPart part = new MimeBodyPart();
-            part.setDataHandler(
-                    new DataHandler(new ByteArrayDataSource(documents.read(document), "application/octet-stream")));
-            part.setFileName(document.name());
-            parts.addBodyPart(part);
-        }
-        message.setContent(parts);
-        try (Transport transport = session.getTransport()) {
-            transport.connect(sender.user().orElse(null), sender.user().isPresent() ? sender.password() : null);
-            message.saveChanges();
-            transport.sendMessage(message, message.getAllRecipients());
-        }
-    }
-
-    /** The chat's markup is HTML, but for its line ends. */
-    private static MimeBodyPart text(String html) throws MessagingException {
-        MimeBodyPart part = new MimeBodyPart();
-        part.setText("<p>" + html.replace("\n", "<br>\n") + "</p>", StandardCharsets.UTF_8.name(), "html");
-        return part;
-    }
-
-    private static Properties properties(MailAccount account) {
-        String protocol = account.server().getScheme();
-        String prefix = "mail." + protocol + ".";
-        Properties properties = new Properties();
-        properties.setProperty("mail.transport.protocol", protocol);
-        properties.setProperty(prefix + "host", account.server().getHost());
-        if (account.server().getPort() > 0) {
-            properties.setProperty(
-                    prefix + "port", Integer.toString(account.server().getPort()));
-        }
-        properties.setProperty(prefix + "auth", Boolean.toString(account.user().isPresent()));
-        properties.setProperty(prefix + "starttls.enable", "true");
-        // A password never travels in the open.
-        properties.setProperty(
-                prefix + "starttls.required",
-                Boolean.toString(protocol.equals("smtp") && account.user().isPresent()));
-        properties.setProperty(prefix + "connectiontimeout", PATIENCE_MILLIS);
-        properties.setProperty(prefix + "timeout", PATIENCE_MILLIS);
-        properties.setProperty(prefix + "writetimeout", PATIENCE_MILLIS);
-        return properties;
     }
 }

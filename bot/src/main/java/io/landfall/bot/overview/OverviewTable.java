@@ -5,8 +5,6 @@ import io.landfall.bot.text.Texts;
 import io.landfall.bot.totals.SenderTotals;
 import io.landfall.contract.dataset.DatasetContract;
 import java.time.LocalDate;
-import java.time.YearMonth;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -66,17 +64,7 @@ public record OverviewTable(
 
     /** What people call a period. */
     public String title(LocalDate period, Texts texts) {
-        if (period.equals(SenderTotals.UNDATED)) {
-            return texts.get("overview.undated");
-        }
-        ChronoUnit every = grid.rules().every();
-        if (every == ChronoUnit.MONTHS) {
-            return texts.month(YearMonth.from(period));
-        }
-        return texts.day(period)
-                + (every == ChronoUnit.WEEKS
-                        ? " – " + texts.day(grid.rules().on(period).to())
-                        : "");
+        return period.equals(SenderTotals.UNDATED) ? texts.get("overview.undated") : grid.title(period, texts);
     }
 
     /** What is added up. */

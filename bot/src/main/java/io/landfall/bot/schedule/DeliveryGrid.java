@@ -1,12 +1,19 @@
 package io.landfall.bot.schedule;
 
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.text.Texts;
+import io.landfall.bot.totals.KeptTotals;
 import io.landfall.bot.totals.SenderTotals;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.schedule.Delivery;
 import io.landfall.contract.schedule.DeliveryRules;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -92,6 +99,39 @@ public final class DeliveryGrid {
                 Excuses.of(transaction, contract.dataset()),
                 new Moments().find(transaction, MissingFiles.WATCHED + contract.dataset()),
                 now);
+    }
+
+    /** Empty while it may lack a stored file: a slow publisher must not make a sender late. */
+    public static Optional<DeliveryGrid> upToDate(
+            Transaction transaction, DatasetContract contract, KeptTotals totals, Instant now) {
+        return totals.of(contract, contract.overview().total())
+                .totals()
+                .filter(sums -> !sums.isBehind(transaction, contract.dataset()))
+                .map(sums -> of(transaction, contract, sums, now));
+    }
+
+    /** The delivery with the first deadline after a time. */
+    public Delivery dueAfter(Instant time) {
+        List<Delivery> open = rules.since(time, time);
+        Delivery oldest = open.get(open.size() - 1);
+        return oldest.due().isAfter(time) ? oldest : rules.on(oldest.to().plusDays(1));
+    }
+
+    /** What people call a period. */
+    public String title(LocalDate period, Texts texts) {
+        if (rules.every() == ChronoUnit.MONTHS) {
+            return texts.month(YearMonth.from(period));
+        }
+        return texts.day(period)
+                + (rules.every() == ChronoUnit.WEEKS
+                        ? " – " + texts.day(rules.on(period).to())
+                        : "");
+    }
+
+    /** The deadline of a period, with the contract's time zone. */
+    public String deadline(LocalDate period, Texts texts) {
+        ZoneId zone = rules.zone() instanceof ZoneOffset offset ? ZoneId.ofOffset("UTC", offset) : rules.zone();
+        return texts.value(LocalDateTime.ofInstant(rules.on(period).due(), zone).toString()) + " (" + zone + ")";
     }
 
     /** How long periods are, and when they are due. */

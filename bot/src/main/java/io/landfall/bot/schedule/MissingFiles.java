@@ -119,7 +119,8 @@ public final class MissingFiles {
                         .noneMatch(delivery -> name(dataset, delivery).equals(name)))
                 .forEach(name -> settled(transaction, name, GIVEN_UP, now));
         boolean hasSenders = !contract.senders().expected().isEmpty();
-        Optional<DeliveryGrid> grid = hasSenders ? grid(transaction, contract, now) : Optional.empty();
+        Optional<DeliveryGrid> grid =
+                hasSenders ? DeliveryGrid.upToDate(transaction, contract, totals, now) : Optional.empty();
         if (awaited.isEmpty() || (hasSenders && grid.isEmpty())) {
             return;
         }
@@ -145,14 +146,6 @@ public final class MissingFiles {
                 moments.keep(transaction, begin, delivery.due());
             }
         }
-    }
-
-    /** Empty while it may lack a stored file: a slow publisher must not make a sender late. */
-    private Optional<DeliveryGrid> grid(Transaction transaction, DatasetContract contract, Instant now) {
-        return totals.of(contract, contract.overview().total())
-                .totals()
-                .filter(sums -> !sums.isBehind(transaction, contract.dataset()))
-                .map(sums -> DeliveryGrid.of(transaction, contract, sums, now));
     }
 
     /** Ends the alarms of datasets that have no contract any more. */

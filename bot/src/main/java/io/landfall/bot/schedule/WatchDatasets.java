@@ -1,5 +1,6 @@
 package io.landfall.bot.schedule;
 
+import io.landfall.bot.contact.Contacts;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.DatabaseException;
 import io.landfall.bot.dataset.Datasets;
@@ -69,6 +70,7 @@ public final class WatchDatasets {
                 database.change(transaction -> {
                     reports.scheduled(transaction, contract, now);
                     senders.look(transaction, contract, now);
+                    Contacts.forgetOthers(transaction, contract);
                     missing.look(transaction, contract, now);
                     reports.changed(transaction, contract, now);
                 });

@@ -9,6 +9,7 @@ import io.landfall.bot.deployment.Deployments;
 import io.landfall.bot.event.EventLag;
 import io.landfall.bot.event.LastSeen;
 import io.landfall.bot.file.FileStates;
+import io.landfall.bot.mail.MailFailures;
 import io.landfall.bot.mail.Mails;
 import io.landfall.bot.mount.Mounts;
 import io.landfall.bot.outgoing.OutgoingMessages;
@@ -118,6 +119,8 @@ public final class SystemPage implements WebFeature {
                         lastSeen.all(transaction),
                         "waiting",
                         waiting(transaction),
+                        "unsent",
+                        MailFailures.open(transaction),
                         "addresses",
                         mails.areOn() ? Optional.of(mails.added(transaction)) : Optional.empty(),
                         "deployments",

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Adds up single files in the background, over one connection, however many senders wait for their receipts. */
 public final class KeptFileTotals {
     private static final Duration INTERVAL = Duration.ofMillis(500);
+    private static final Duration IDLE = Duration.ofSeconds(5);
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration MAX_IDLE = Duration.ofMinutes(10);
 
@@ -80,7 +81,10 @@ public final class KeptFileTotals {
                 .filter(one -> one.isWanted && one.totals.isEmpty())
                 .toList();
         if (open.isEmpty()) {
-            return INTERVAL;
+            Instant lately = clock.instant().minus(IDLE);
+            return kept.values().stream().anyMatch(one -> one.totals.isEmpty() && one.askedAt.isAfter(lately))
+                    ? INTERVAL
+                    : IDLE;
         }
         try (Connection connection = rows.connect(TIMEOUT)) {
             for (Kept one : open) {

@@ -6,25 +6,29 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
  * The current rows of a dataset by sender and period.
  *
+ * @param arrivals of the cells that were delivered
  * @param byDates whether periods go by the dates in the rows; otherwise by the arrival of the files
  * @param hasSums whether a column was added up
  * @param newestSeal of the files that are included
  */
-public record SenderTotals(Map<Key, Sum> cells, boolean byDates, boolean hasSums, Instant newestSeal) {
+public record SenderTotals(
+        Map<Key, Sum> cells, Map<Key, Arrival> arrivals, boolean byDates, boolean hasSums, Instant newestSeal) {
 
     /** The period of rows without a date. */
     public static final LocalDate UNDATED = LocalDate.MIN;
 
-    /** Copies the map. */
+    /** Copies the maps. */
     public SenderTotals {
         // Map.copyOf probes linearly, and these keys have neighbouring hashes.
         cells = Collections.unmodifiableMap(new HashMap<>(cells));
+        arrivals = Collections.unmodifiableMap(new HashMap<>(arrivals));
     }
 
     /** A sender, empty if it is unknown, and the first day of a period. */
@@ -42,6 +46,14 @@ public record SenderTotals(Map<Key, Sum> cells, boolean byDates, boolean hasSums
             return new Sum(rows + other.rows, total.add(other.total), delivered || other.delivered);
         }
     }
+
+    /**
+     * The files of a delivery.
+     *
+     * @param first when the first one arrived
+     * @param withRejects the ids of those that have rejected rows
+     */
+    public record Arrival(Instant first, List<String> withRejects) {}
 
     /** The rows of a sender in a period. */
     public Sum of(String sender, LocalDate period) {

@@ -8,6 +8,8 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.schedule.DeliveryRules;
 import io.landfall.contract.sender.Senders;
 import java.math.BigDecimal;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -29,17 +31,21 @@ final class TotalsQuery {
 
     /** A file is a delivery for each period that has at least a fifth of the rows of its largest one. */
     private static final String PUBLISHED = """
-        select coalesce(sender.value, ''), period, sum(n), coalesce(sum(total), 0), bool_or(n * 5 >= most)
+        select coalesce(sender.value, ''), period, sum(n), coalesce(sum(total), 0), bool_or(n * 5 >= most),
+                   min(arrived_at) filter (where n * 5 >= most) as first,
+                   string_agg(file_id, ' ') filter (where n * 5 >= most and rejected > 0) as with_rejects
         from (select *, max(n) filter (where period is not null) over (partition by _file) as most
               from (select _file, %s as period, count(*) as n, sum(%s) as total
                     from landfall.%s r join landfall.files f using (_file) group by 1, 2) parts) shares
+            join landfall.files on files._file = shares._file
         left join landfall.parameters sender on sender._file = shares._file and sender.name = ?
         group by 1, 2
         """;
 
     private static final String COUNTED = """
-        select coalesce(sender, ''), %s, sum(rows_stored), 0, true
-        from (select distinct on (file_id) sender, coalesce(arrived_at, finished_at) as arrived_at, rows_stored, stage
+        select coalesce(sender, ''), %s, sum(rows_stored), 0, true, min(arrived_at) as first,
+                   string_agg(file_id, ' ') filter (where rows_quarantined > 0) as with_rejects
+        from (select distinct on (file_id) file_id, rows_quarantined, sender, coalesce(arrived_at, finished_at) as arrived_at, rows_stored, stage
               from landed_file where dataset = ? and stage in ('SEALED', 'WITHDRAWN')
               order by file_id, length(file_key) desc, file_key desc) f
         where stage = 'SEALED' and rows_stored > 0 group by 1, 2
@@ -53,6 +59,7 @@ final class TotalsQuery {
           and coalesce(full_name, attname::text collate "default") = ?
         """;
 
+    private static final int MAX_SUMS = 8;
     private static final Set<String> NUMBERS = Set.of("bigint", "integer", "numeric", "double precision");
 
     private final DatasetContract contract;
@@ -98,11 +105,11 @@ final class TotalsQuery {
     }
 
     SenderTotals counted(Transaction bot, Version version) {
-        return new SenderTotals(
-                cells(bot, COUNTED.formatted(periodOfArrival()), contract.dataset()),
+        return totals(
+                bot.query(COUNTED.formatted(periodOfArrival()), TotalsQuery::cell, contract.dataset()),
                 false,
                 false,
-                version.newestSeal());
+                version);
     }
 
     private Optional<String> table(Transaction rows) {
@@ -141,7 +148,8 @@ final class TotalsQuery {
     }
 
     private Optional<FileTotals> ofFile(Transaction rows, String table, int file) {
-        List<String> columns = contract.overview().total().stream().toList();
+        List<String> columns =
+                contract.overview().sums().stream().limit(MAX_SUMS).toList();
         String sums = columns.stream()
                 .map(column -> ", sum(" + number(rows, table, column).orElse("null::numeric") + ")")
                 .collect(Collectors.joining());
@@ -169,14 +177,18 @@ final class TotalsQuery {
         Optional<String> table = table(rows);
         if (table.isEmpty()) {
             return new SenderTotals(
-                    Map.of(), contract.overview().time().isPresent(), total.isPresent(), version.newestSeal());
+                    Map.of(),
+                    Map.of(),
+                    contract.overview().time().isPresent(),
+                    total.isPresent(),
+                    version.newestSeal());
         }
         Optional<String> time = time(rows, table.get());
         Optional<String> number = total.flatMap(column -> number(rows, table.get(), column));
         String sql = PUBLISHED.formatted(
                 time.map(this::period).orElse(periodOfArrival()), number.orElse("0"), quoted(table.get()));
-        return new SenderTotals(
-                cells(rows, sql, Senders.PARAMETER), time.isPresent(), number.isPresent(), version.newestSeal());
+        return totals(
+                rows.query(sql, TotalsQuery::cell, Senders.PARAMETER), time.isPresent(), number.isPresent(), version);
     }
 
     /**
@@ -231,18 +243,29 @@ final class TotalsQuery {
                 .formatted(time, rules.every().name());
     }
 
-    private static Map<SenderTotals.Key, SenderTotals.Sum> cells(Transaction transaction, String sql, String argument) {
-        return transaction
-                .query(
-                        sql,
-                        row -> Map.entry(
-                                new SenderTotals.Key(
-                                        row.getString(1),
-                                        Objects.requireNonNullElse(
-                                                row.getObject(2, LocalDate.class), SenderTotals.UNDATED)),
-                                new SenderTotals.Sum(row.getLong(3), row.getBigDecimal(4), row.getBoolean(5))),
-                        argument)
-                .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    private record Cell(SenderTotals.Key key, SenderTotals.Sum sum, SenderTotals.Arrival arrival) {}
+
+    private static Cell cell(ResultSet row) throws SQLException {
+        return new Cell(
+                new SenderTotals.Key(
+                        row.getString(1),
+                        Objects.requireNonNullElse(row.getObject(2, LocalDate.class), SenderTotals.UNDATED)),
+                new SenderTotals.Sum(row.getLong(3), row.getBigDecimal(4), row.getBoolean(5)),
+                new SenderTotals.Arrival(
+                        Transaction.instant(row, "first").orElse(Instant.EPOCH),
+                        Transaction.text(row, "with_rejects")
+                                .map(ids -> List.of(ids.split(" ", -1)))
+                                .orElse(List.of())));
+    }
+
+    private static SenderTotals totals(List<Cell> cells, boolean byDates, boolean hasSums, Version version) {
+        return new SenderTotals(
+                cells.stream().collect(Collectors.toMap(Cell::key, Cell::sum)),
+                cells.stream()
+                        .filter(cell -> cell.sum().delivered())
+                        .collect(Collectors.toMap(Cell::key, Cell::arrival)),
+                byDates,
+                hasSums,
+                version.newestSeal());
     }
 }

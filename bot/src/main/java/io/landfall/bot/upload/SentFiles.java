@@ -5,6 +5,7 @@ import io.landfall.bot.command.ButtonCall;
 import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.command.Commands;
 import io.landfall.bot.command.DocumentAction;
+import io.landfall.bot.contact.Contacts;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
@@ -19,7 +20,9 @@ import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.command.Role;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.Dataset;
+import io.landfall.contract.sender.Sender;
 import io.landfall.contract.text.UntrustedText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -68,6 +71,7 @@ public final class SentFiles implements DocumentAction, ButtonAction {
      * A file that is not in the inbox yet.
      *
      * @param folder where it goes, once that is known
+     * @param sender for whom its account stands in that dataset
      */
     private record Sent(
             long number,
@@ -77,7 +81,8 @@ public final class SentFiles implements DocumentAction, ButtonAction {
             String messageKey,
             String fileId,
             String name,
-            String folder) {}
+            String folder,
+            Optional<String> sender) {}
 
     @Override
     public String word() {
@@ -118,11 +123,14 @@ public final class SentFiles implements DocumentAction, ButtonAction {
         List<Dataset> offered = datasets.all().stream()
                 .filter(dataset -> sent.person().sees(dataset.dataset()))
                 .toList();
-        Optional<Dataset> corrected = offered.stream()
-                .filter(dataset -> document.name().startsWith(dataset.dataset() + ".rejects"))
+        boolean hasNoChoice = !sent.person().seesAll()
+                && offered.size() == 1
+                && !Contacts.ofAccount(transaction, sent.person().id()).isEmpty();
+        Optional<Dataset> clear = offered.stream()
+                .filter(dataset -> hasNoChoice || document.name().startsWith(dataset.dataset() + ".rejects"))
                 .findFirst();
-        if (corrected.isPresent()) {
-            choose(transaction, sent.key(), corrected.get().dataset());
+        if (clear.isPresent()) {
+            choose(transaction, sent.key(), clear.get().dataset());
             return takes(document.name(), texts);
         }
         return question(transaction, sent, document.name(), offered);
@@ -154,7 +162,11 @@ public final class SentFiles implements DocumentAction, ButtonAction {
     }
 
     private void choose(Transaction transaction, String key, String folder) {
-        transaction.update("update sent_file set folder = ? where update_key = ?", folder, key);
+        transaction.update(
+                "update sent_file set folder = ?, sender = (select sender from contact where telegram = user_id and dataset = ?) where update_key = ?",
+                folder,
+                folder,
+                key);
         transaction.afterCommit(chosen::raise);
     }
 
@@ -216,6 +228,10 @@ public final class SentFiles implements DocumentAction, ButtonAction {
         }
         Sent file = next.get();
         try (InputStream content = source.open(file.fileId())) {
+            if (file.sender().isPresent()) {
+                end(file, putOfSender(file, file.sender().get(), content));
+                return Duration.ZERO;
+            }
             inbox.put(file.folder(), file.name(), content);
         } catch (UndeliverableException e) {
             end(file, Optional.of(String.valueOf(e.getMessage())));
@@ -227,6 +243,21 @@ public final class SentFiles implements DocumentAction, ButtonAction {
         return Duration.ZERO;
     }
 
+    /** Returns why the file is not taken. */
+    private Optional<String> putOfSender(Sent file, String name, InputStream content) throws IOException {
+        Optional<DatasetContract> contract = datasets.contract(file.folder());
+        if (contract.isEmpty() && datasets.named(file.folder()).isPresent()) {
+            throw new IOException("the contract of " + file.folder() + " is not read yet");
+        }
+        Texts texts = database.inTransaction(transaction -> messages.texts(transaction, file.chatId()));
+        Optional<Sender> sender = contract.flatMap(known -> known.senders().named(name));
+        if (sender.isEmpty()) {
+            return Optional.of(texts.get("contact.gone"));
+        }
+        inbox.put(file.folder() + "/" + sender.get().folder() + "/" + file.name(), content);
+        return Optional.empty();
+    }
+
     private static Sent read(ResultSet row) throws SQLException {
         return new Sent(
                 row.getLong("seq"),
@@ -236,7 +267,8 @@ public final class SentFiles implements DocumentAction, ButtonAction {
                 row.getString("message_key"),
                 row.getString("file_id"),
                 row.getString("name"),
-                Transaction.text(row, "folder").orElse(""));
+                Transaction.text(row, "folder").orElse(""),
+                Transaction.text(row, "sender"));
     }
 
     private void end(Sent file, Optional<String> problem) {
@@ -248,7 +280,7 @@ public final class SentFiles implements DocumentAction, ButtonAction {
                     file.chatId(),
                     problem.map(why -> notTaken(file.name(), why, texts))
                             .orElseGet(() -> Content.Text.of(new HtmlText(texts)
-                                    .say("send.inbox", file.name())
+                                    .say(file.sender().isPresent() ? "contact.received" : "send.inbox", file.name())
                                     .markup())));
             records.sent(transaction, file.key(), file.userId(), file.folder() + "/" + file.name(), problem);
             transaction.update("delete from sent_file where seq = ?", file.number());

@@ -1,0 +1,73 @@
+package io.landfall.bot.mail;
+
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.outgoing.Chats;
+import io.landfall.bot.outgoing.Content;
+import io.landfall.bot.outgoing.OutgoingMessages;
+import io.landfall.bot.text.HtmlText;
+import io.landfall.bot.text.Texts;
+import io.landfall.contract.text.UntrustedText;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+/** Mail that could not be sent. Each address is reported in the chats once, and stays on the pages until a mail reaches it. */
+public final class MailFailures {
+    /** In place of an address: the account, and so all mail. */
+    static final String ALL = "";
+
+    private static final int MAX_REASON_LENGTH = 200;
+
+    private final Chats chats;
+    private final OutgoingMessages messages;
+
+    /** Takes its parts. */
+    public MailFailures(Chats chats, OutgoingMessages messages) {
+        this.chats = chats;
+        this.messages = messages;
+    }
+
+    /** The last failure of an address. */
+    public record Failure(String address, String reason) {
+        /** Whether mail to an address is affected. */
+        public boolean affects(String other) {
+            return !other.isEmpty() && (address.equals(ALL) || address.equals(other));
+        }
+
+        /** What happened and what to do, as plain text. */
+        public String inWords(Texts texts) {
+            return address.equals(ALL)
+                    ? texts.get("unsent.account", reason)
+                    : texts.get("unsent.address", address, reason);
+        }
+    }
+
+    /** Those that have not ended. */
+    public static List<Failure> open(Transaction transaction) {
+        return transaction.query(
+                "select address, reason from mail_failure order by address",
+                row -> new Failure(row.getString(1), row.getString(2)));
+    }
+
+    /** Ends the failure of an address that works again or is no longer used; returns whether it had one. */
+    public static boolean end(Transaction transaction, String address) {
+        return transaction.update("delete from mail_failure where address = ?", address) > 0;
+    }
+
+    void report(Transaction transaction, String address, String reason, Instant now) {
+        Failure failure = new Failure(address, UntrustedText.line(reason, MAX_REASON_LENGTH));
+        boolean isKnown = end(transaction, address);
+        transaction.update("insert into mail_failure values (?, ?)", address, failure.reason());
+        for (long chat : isKnown ? List.<Long>of() : chats.subscribed(transaction, now)) {
+            Texts texts = messages.texts(transaction, chat);
+            messages.put(
+                    transaction,
+                    "unsent:" + UUID.randomUUID(),
+                    chat,
+                    Content.Text.of(new HtmlText(texts)
+                            .text("⚠️ ")
+                            .sentence(failure.inWords(texts))
+                            .markup()));
+        }
+    }
+}

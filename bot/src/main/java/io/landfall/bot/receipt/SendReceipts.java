@@ -1,0 +1,259 @@
+package io.landfall.bot.receipt;
+
+import io.landfall.bot.contact.Contact;
+import io.landfall.bot.contact.Contacts;
+import io.landfall.bot.database.Database;
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.event.EventReaction;
+import io.landfall.bot.file.FileVersions;
+import io.landfall.bot.file.FileView;
+import io.landfall.bot.outgoing.Content;
+import io.landfall.bot.outgoing.OutgoingEvents;
+import io.landfall.bot.text.Texts;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Verb;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.EventType;
+import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Sends a receipt whenever a file has an outcome that its sender does not know yet. Events only mark the file; the receipt is queued
+ * in the transaction that notes its outcome, so neither a restart nor a replay repeats it.
+ */
+public final class SendReceipts implements EventReaction {
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration IDLE = Duration.ofSeconds(5);
+
+    /** A sender who answers or corrects on the page needs no message about each step. */
+    private static final Duration QUIET = Duration.ofMinutes(2);
+
+    /** After this time a receipt goes without its workbook. */
+    private static final Duration WORKBOOK_TIMEOUT = Duration.ofMinutes(10);
+
+    /** A workbook with more cells may be too large for a mail server. */
+    private static final long MAX_WORKBOOK_CELLS = 500_000;
+
+    private static final Set<EventType> OUTCOMES =
+            Set.of(EventType.FILE_ARRIVED, EventType.FILE_VALIDATED, EventType.FILE_SEALED, EventType.FILE_FAILED);
+    private static final Set<String> REPORTED =
+            Set.of("stored", "partly", "empty", "failed", "duplicate", "asking", "waiting");
+
+    private final Database database;
+    private final Datasets datasets;
+    private final FileVersions files;
+    private final Receipts receipts;
+    private final SenderMessages messages;
+    private final OutgoingEvents events;
+    private final Clock clock;
+
+    /** Takes its parts. */
+    public SendReceipts(
+            Database database,
+            Datasets datasets,
+            Receipts receipts,
+            SenderMessages messages,
+            OutgoingEvents events,
+            Clock clock) {
+        this.database = database;
+        this.datasets = datasets;
+        this.files = new FileVersions(datasets);
+        this.receipts = receipts;
+        this.messages = messages;
+        this.events = events;
+        this.clock = clock;
+    }
+
+    /** A row of the table {@code receipt}. */
+    private record Pending(
+            String fileId, String reported, String commandId, Instant askedAt, Optional<Boolean> written) {}
+
+    @Override
+    public void react(Transaction transaction, StageEvent event) {
+        if (event.data() instanceof EventData.CommandResult result) {
+            transaction.update(
+                    "update receipt set written = ? where command_id = ?",
+                    result.outcome() == EventData.Outcome.DONE,
+                    result.commandId());
+        } else if (OUTCOMES.contains(event.type())) {
+            FileVersions.subject(event.data())
+                    .filter(file -> !Contacts.withReceipts(transaction, file.dataset(), event.time())
+                            .isEmpty())
+                    .ifPresent(file -> mark(transaction, file));
+        }
+    }
+
+    /** An earlier generation counts as known, so that processing old files again sends nothing unless their outcome changes. */
+    private void mark(Transaction transaction, FileRef file) {
+        if (transaction.update("update receipt set due_at = ? where file_id = ?", clock.instant(), file.fileId())
+                == 0) {
+            String known = files.of(transaction, file.fileId()).stream()
+                    .filter(version -> version.file().generation() < file.generation())
+                    .findFirst()
+                    .map(SendReceipts::digest)
+                    .orElse("");
+            transaction.update(
+                    "insert into receipt (file_id, due_at, reported) values (?, ?, ?)",
+                    file.fileId(),
+                    clock.instant(),
+                    known);
+        }
+    }
+
+    private static String digest(FileView file) {
+        return String.join(
+                " ",
+                file.content(),
+                Receipts.outcome(file),
+                file.rows().stored() + "/" + file.rows().quarantined(),
+                file.sender());
+    }
+
+    /** Queues the receipts that are ready; returns when to look again. */
+    public Duration sendDue() {
+        List<String> due = database.inTransaction(transaction -> transaction.query(
+                "select file_id from receipt where due_at <= ? order by due_at",
+                row -> row.getString(1),
+                clock.instant()));
+        for (String fileId : due) {
+            database.change(transaction -> {
+                if (settle(transaction, pending(transaction, fileId))) {
+                    transaction.update("update receipt set due_at = null where file_id = ?", fileId);
+                }
+            });
+        }
+        return due.isEmpty() ? IDLE : INTERVAL;
+    }
+
+    private static Pending pending(Transaction transaction, String fileId) {
+        return transaction
+                .first(
+                        "select * from receipt where file_id = ?",
+                        row -> new Pending(
+                                fileId,
+                                row.getString("reported"),
+                                Transaction.text(row, "command_id").orElse(""),
+                                Transaction.instant(row, "asked_at").orElse(Instant.EPOCH),
+                                Optional.ofNullable(row.getObject("written", Boolean.class))),
+                        fileId)
+                .orElseThrow();
+    }
+
+    /** Returns whether nothing is left to do until the file's next event. */
+    private boolean settle(Transaction transaction, Pending pending) {
+        Optional<FileView> newest = files.of(transaction, pending.fileId()).stream()
+                .findFirst()
+                .filter(file -> REPORTED.contains(Receipts.outcome(file))
+                        && !digest(file).equals(pending.reported()));
+        if (newest.isEmpty()) {
+            return true;
+        }
+        FileView file = newest.get();
+        String dataset = file.file().dataset();
+        Optional<DatasetContract> contract = datasets.contract(dataset);
+        if (contract.isEmpty()) {
+            return datasets.named(dataset).isEmpty();
+        }
+        // A sealed file has its sender from the job, maybe in an event that is still to come.
+        String sender = file.sender().isEmpty() && file.contract().isEmpty()
+                ? contract.get().senders().ofPath(file.file().name()).orElse("")
+                : file.sender();
+        Instant happened = file.since().orElse(Instant.EPOCH);
+        Contact contact = Contacts.of(transaction, dataset, sender);
+        if (!messages.reach(contact)
+                || !Contacts.withReceipts(transaction, dataset, happened).contains(sender)) {
+            remember(transaction, file);
+            return true;
+        }
+        if (isInterim(file, pending) && happened.plus(QUIET).isAfter(clock.instant())) {
+            transaction.update(
+                    "update receipt set due_at = ? where file_id = ?", happened.plus(QUIET), pending.fileId());
+            return false;
+        }
+        return send(transaction, pending, file, contract.get(), contact);
+    }
+
+    private static boolean isInterim(FileView file, Pending pending) {
+        return Set.of("asking", "waiting").contains(Receipts.outcome(file))
+                || (file.rows().quarantined() > 0 && pending.reported().startsWith(file.content() + " "));
+    }
+
+    private boolean send(
+            Transaction transaction, Pending pending, FileView file, DatasetContract contract, Contact contact) {
+        Texts texts = messages.texts(transaction, contact);
+        Receipt receipt = receipts.of(file, texts);
+        boolean needsWorkbook = (file.hasTooManyRejects()
+                        || (!file.contract().isEmpty() && file.rows().quarantined() > 0))
+                && file.rows().quarantined() * contract.columns().size() <= MAX_WORKBOOK_CELLS;
+        Optional<Boolean> hasWorkbook =
+                needsWorkbook ? workbook(transaction, pending, file.file(), texts) : Optional.of(false);
+        if (!receipt.isComplete() || hasWorkbook.isEmpty()) {
+            return false;
+        }
+        Content.Table table = new Content.Table(
+                contract.dataset() + ".rejects.xlsx",
+                Layout.rejectsWorkbook(contract.dataset(), pending.fileId()),
+                texts.get("receipt.workbook"));
+        String html = ReceiptText.html(file, contact.sender(), receipt, texts);
+        String remedy =
+                !hasWorkbook.get() && file.rows().quarantined() > 0 ? "\n\n" + texts.get("receipt.no-workbook") : "";
+        messages.put(
+                transaction,
+                contact,
+                ReceiptText.subject(file, receipt),
+                html + remedy,
+                Optional.of(table).filter(any -> hasWorkbook.get()));
+        remember(transaction, file);
+        return true;
+    }
+
+    private static void remember(Transaction transaction, FileView file) {
+        transaction.update(
+                "update receipt set reported = ? where file_id = ?",
+                digest(file),
+                file.file().fileId());
+    }
+
+    /** Whether the job has written the rejected rows; empty while that is open. The first call asks for them. */
+    private Optional<Boolean> workbook(Transaction transaction, Pending pending, FileRef file, Texts texts) {
+        String id = "receipt-" + file.key();
+        Instant now = clock.instant();
+        if (pending.commandId().equals(id)) {
+            return pending.written()
+                    .or(() -> Optional.of(false)
+                            .filter(any ->
+                                    pending.askedAt().plus(WORKBOOK_TIMEOUT).isBefore(now)));
+        }
+        Request request = new Request(Verb.REJECTS, Map.of())
+                .with(Argument.DATASET, file.dataset())
+                .with(Argument.FILE_ID, file.fileId())
+                .with(Argument.WORKBOOK, true)
+                .with(Argument.LANGUAGE, texts.language());
+        events.publish(
+                transaction,
+                new StageEvent(
+                        id,
+                        file.dataset(),
+                        StageEvent.BOT,
+                        now,
+                        EventType.COMMAND.sequence(),
+                        new EventData.Command(request.verb().word(), request.arguments(), "receipt")));
+        transaction.update(
+                "update receipt set command_id = ?, asked_at = ?, written = null where file_id = ?",
+                id,
+                now,
+                file.fileId());
+        return Optional.empty();
+    }
+}
