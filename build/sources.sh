@@ -165,7 +165,7 @@ prepare() {
     'notebooks --help' | 'notebooks -h') ;;
     'notebooks '* | 'fuzz '* | 'bench loops') check_maven ;;
     *' --help' | *' -h') is_built || first_build "$@" ;;
-    'demo '* | 'up '* | 'restore '* | 'chaos '* | 'bench '*)
+    'demo '* | 'up '* | 'serve '* | 'restore '* | 'chaos '* | 'bench '*)
       build_if_stale
       case " $* " in *" cassandra "*) fetch_for_examples cassandra "Cassandra: about 70 MB" ;; esac
       case " $* " in *" registry "*) fetch_for_examples registry "a schema registry: about 140 MB" ;; esac
