@@ -149,6 +149,7 @@ final class ServiceProcesses {
                         settings.home().root().toString(),
                         settings.var().toString())
                 .jvm(ProcessDefaults.SMALL)
+                .jvm("-Dlandfall.log.level=error") // of its libraries
                 .jvm("-Xms8m", "-Xmx256m", "-Dlandfall.process.options=" + String.join(" ", ProcessDefaults.EXTRA));
     }
 

@@ -1,0 +1,49 @@
+package io.landfall.local.supervision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.local.system.AlarmFiles;
+import io.landfall.local.system.Home;
+import io.landfall.local.system.LandfallSystem;
+import io.landfall.local.system.LocalSettings;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DailyBackupTest {
+    @ParameterizedTest
+    @CsvSource({
+        "2026-06-01T01:00:30Z, 2026-06-02T02:59, false",
+        "2026-06-01T01:00:30Z, 2026-06-02T03:00, true",
+        "2026-06-01T20:00:00Z, 2026-06-02T15:00, true",
+        "2026-05-30T01:00:30Z, 2026-06-02T01:00, true",
+        "2026-10-24T01:00:30Z, 2026-10-25T02:59, false",
+        ", 2026-06-02T12:00, true"
+    })
+    void isDueOnceAfterEachThreeOClock(@Nullable Instant newest, LocalDateTime now, boolean due) {
+        assertThat(DailyBackup.isDue(Optional.ofNullable(newest), now.atZone(ZoneId.of("Europe/Berlin"))))
+                .isEqualTo(due);
+    }
+
+    @Test
+    void raisesAnAlarmInsteadOfMakingAMissingFolder(@TempDir Path root) throws Exception {
+        LocalSettings settings = LocalSettings.of(new Home(root), Map.of("LANDFALL_BACKUP", "disk/backups"));
+        AlarmFiles files = AlarmFiles.of(settings);
+
+        new DailyBackup(new Alarms(files, line -> {}), line -> {})
+                .writeIfDue(new LandfallSystem(settings), ZonedDateTime.now(ZoneOffset.UTC));
+
+        assertThat(files.read().get("backup")).contains(root + "/disk/backups: No such file or folder");
+        assertThat(root.resolve("disk")).doesNotExist();
+    }
+}
