@@ -10,6 +10,7 @@ import io.landfall.chaos.load.StreamsLoad;
 import io.landfall.chaos.run.Chaos;
 import io.landfall.chaos.run.LoadRun;
 import io.landfall.chaos.run.LoadRun.Kills;
+import io.landfall.chaos.run.ServeRun;
 import io.landfall.chaos.run.SoakRun;
 import io.landfall.chaos.system.ChaosSystem;
 import io.landfall.deployer.terminal.Refusal;
@@ -81,6 +82,13 @@ public final class ChaosCommand implements Callable<Integer> {
             names = "--streams",
             description = "Send --rows messages to topics, and fetch --answers of an API that fails now and then.")
     private boolean streams;
+
+    @Option(
+            names = "--serve",
+            description =
+                    "Under Landfall's supervisor, with a cloud folder: kill each process and the mount, then all at once."
+                            + " Needs rclone.")
+    private boolean serve;
 
     @Option(
             names = "--answers",
@@ -210,9 +218,13 @@ public final class ChaosCommand implements Callable<Integer> {
         if (soak != null) {
             return soak(runs, soak);
         }
+        if (serve && (redeploy || kills != null)) {
+            throw Refusal.wrongInput("--serve kills each process once; leave out --kills and --redeploy");
+        }
         Chaos.Order order = new Chaos.Order(
-                redeploy ? redeploys + bad : times(30),
+                redeploy ? redeploys + bad : serve ? ServeRun.KILLS : times(30),
                 redeploy ? OptionalInt.of(bad) : OptionalInt.empty(),
+                serve,
                 files,
                 rows,
                 seed,

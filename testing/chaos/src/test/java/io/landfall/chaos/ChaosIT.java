@@ -64,6 +64,15 @@ class ChaosIT {
 
     @Test
     @Tag("long")
+    void worksAgainAfterEachKillUnderItsOwnSupervisor() {
+        Said chaos = chaos("--serve", "--files", "60", "--rows", "60000");
+
+        assertThat(chaos.exitCode()).as(chaos.toString()).isZero();
+        assertThat(chaos.out()).contains("files=60 rows=60000 lost=0 doubled=0 unsealed=0 kills=14 seed=1");
+    }
+
+    @Test
+    @Tag("long")
     void losesAndDoublesNoCommandWhileTheBotIsKilled() {
         Said chaos = chaos("--bot", "--commands", "60", "--kills", "5", "--seed", "3", "--timeout", "240");
 

@@ -3,7 +3,6 @@ package io.landfall.chaos.load;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.chaos.system.ChaosSystem;
 import io.landfall.contract.json.Json;
-import io.landfall.contract.settings.Setting;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -81,12 +80,13 @@ public final class ReportsLoad implements Load {
     }
 
     private Path outbox() {
-        return system.system().settings().path(Setting.OUTBOX).resolve(DATASET);
+        return system.outbox().resolve(DATASET);
     }
 
     @Override
     public List<String> wrong() throws IOException, InterruptedException {
         await(outbox(), files);
+        system.system().settings().cloud().uploads().await(patience);
         return wrong(outbox(), files, system.system().settings().bootstrapServers());
     }
 

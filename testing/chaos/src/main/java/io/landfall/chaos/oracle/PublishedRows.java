@@ -1,5 +1,6 @@
 package io.landfall.chaos.oracle;
 
+import io.landfall.chaos.files.PlannedFile;
 import io.landfall.contract.settings.Setting;
 import io.landfall.local.system.LocalSettings;
 import java.io.IOException;
@@ -45,8 +46,9 @@ public final class PublishedRows implements AutoCloseable {
     int await(int files, Duration patience) throws SQLException, InterruptedException {
         long deadline = System.nanoTime() + patience.toNanos();
         while (true) {
-            int there = Integer.parseInt(
-                    texts("SELECT count(*) FROM landfall.files").get(0));
+            int there = Integer.parseInt(texts("SELECT count(*) FROM landfall.files WHERE dataset IN ('"
+                            + String.join("', '", PlannedFile.datasets()) + "')")
+                    .get(0));
             if (there >= files || System.nanoTime() > deadline) {
                 return there;
             }

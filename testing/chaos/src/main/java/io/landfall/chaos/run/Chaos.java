@@ -48,13 +48,22 @@ public final class Chaos {
      *
      * @param kills how many kills, 2 at least; or how many redeploys
      * @param bad of redeploys, how many are of a bad release; empty: processes are killed
+     * @param served whether Landfall's own supervisor restarts the processes
      * @param files how many files
      * @param rows how many rows in all, one a file at least
      * @param seed decides on everything that is left to chance
      * @param keep whether the data stay
      * @param patience how long the system may take to recover from a kill, and to seal every file after the last one
      */
-    public record Order(int kills, OptionalInt bad, int files, int rows, long seed, boolean keep, Duration patience) {
+    public record Order(
+            int kills,
+            OptionalInt bad,
+            boolean served,
+            int files,
+            int rows,
+            long seed,
+            boolean keep,
+            Duration patience) {
         /** Refuses what can't be done. */
         public Order {
             if (bad.isPresent() && (bad.getAsInt() < 0 || bad.getAsInt() > kills || kills < 1)) {
@@ -67,6 +76,10 @@ public final class Chaos {
             if (files < Dialect.values().length) {
                 throw Refusal.wrongInput(
                         "--files " + files + ": must be at least " + Dialect.values().length + ", one a dialect");
+            }
+            if (served && files < 2 * (kills + 1)) {
+                throw Refusal.wrongInput("--files " + files + ": must be at least " + 2 * (kills + 1)
+                        + ", one before and one after each kill");
             }
             if (rows < files) {
                 throw Refusal.wrongInput("--rows " + rows + ": must be at least --files " + files + ", one row a file");
@@ -91,13 +104,15 @@ public final class Chaos {
     public boolean run() throws IOException, InterruptedException, SQLException {
         endLeftovers();
         ChaosPlan plan = ChaosPlan.of(order.seed(), order.files(), order.rows(), order.kills());
-        ChaosSystem system = ChaosSystem.in(
-                folder,
-                home,
-                terminal,
-                order.bad().isPresent()
-                        ? ChaosSystem.with(LandfallSystem.DEPLOYER)
-                        : ChaosSystem.with("database", "publish"));
+        ChaosSystem system = order.served()
+                ? ChaosSystem.served(folder, home, terminal)
+                : ChaosSystem.in(
+                        folder,
+                        home,
+                        terminal,
+                        order.bad().isPresent()
+                                ? ChaosSystem.with(LandfallSystem.DEPLOYER)
+                                : ChaosSystem.with("database", "publish"));
         Thread runner = Thread.currentThread();
         Thread interruption = new Thread(() -> interrupt(system, runner), "interrupted");
         Runtime.getRuntime().addShutdownHook(interruption);
@@ -140,13 +155,15 @@ public final class Chaos {
                         order.bad().isPresent() ? "redeploys, " + order.bad().getAsInt() + " of them bad" : "kills",
                         order.seed(),
                         folder));
-        system.up();
         ProgressLine progress = new ProgressLine(terminal);
+        Optional<ServeRun> served =
+                order.served() ? Optional.of(new ServeRun(plan, system, progress, order.patience())) : Optional.empty();
+        system.up();
         Summary summary = new Summary(terminal, plan);
         Optional<ConstantReader> reader = order.bad().isPresent()
                 ? Optional.empty()
                 : Optional.of(new ConstantReader(system.system().settings(), rows -> rows.torn(PublishedRows.ALL)));
-        RunRecord story = play(plan, system, progress, summary);
+        RunRecord story = served.isPresent() ? served.get().play() : play(plan, system, progress, summary);
         progress.print("checking every row and event");
         Findings findings;
         LocalSettings settings = system.system().settings();

@@ -25,9 +25,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A system of the run's own: the processes that the run needs, on free ports, with its data in one folder. Once it is
@@ -48,8 +50,10 @@ public final class ChaosSystem {
     private final List<String> processes;
     private final boolean keepsJob;
     private final Supervisor supervisor;
+    private final @Nullable WebDavCloud cloud;
 
-    private ChaosSystem(LandfallSystem system, Terminal terminal, List<String> processes) {
+    private ChaosSystem(LandfallSystem system, Terminal terminal, List<String> processes, @Nullable WebDavCloud cloud) {
+        this.cloud = cloud;
         this.system = system;
         this.terminal = terminal;
         this.processes = processes;
@@ -67,6 +71,18 @@ public final class ChaosSystem {
      * the job running.
      */
     public static ChaosSystem in(Path folder, Home home, Terminal terminal, List<String> processes) throws IOException {
+        return new ChaosSystem(describe(folder, home, Map.of()), terminal, processes, null);
+    }
+
+    /** A whole system with a cloud folder, under Landfall's own supervisor instead of the run's. */
+    public static ChaosSystem served(Path folder, Home home, Terminal terminal) throws IOException {
+        try (FreePorts ports = new FreePorts()) {
+            WebDavCloud cloud = new WebDavCloud(folder.resolve("webdav"), ports.next());
+            return new ChaosSystem(describe(folder, home, cloud.settings()), terminal, List.of(), cloud);
+        }
+    }
+
+    private static LandfallSystem describe(Path folder, Home home, Map<String, String> further) throws IOException {
         Map<String, String> environment = new TreeMap<>();
         SETTINGS.forEach((setting, value) -> environment.put(setting.variable(), value));
         environment.put(Setting.VAR.variable(), folder.toString());
@@ -80,7 +96,8 @@ public final class ChaosSystem {
             environment.put(Setting.HDFS.variable(), "hdfs://127.0.0.1:" + ports.next() + "/landfall");
             environment.put(Setting.KAFKA.variable(), "127.0.0.1:" + ports.next());
         }
-        return new ChaosSystem(new LandfallSystem(LocalSettings.of(home, environment)), terminal, processes);
+        environment.putAll(further);
+        return new LandfallSystem(LocalSettings.of(home, environment));
     }
 
     /** Starts every process and the job, and watches over them from then on. */
@@ -90,12 +107,29 @@ public final class ChaosSystem {
             contract(dialect.dataset(), dialect.contract());
         }
         contract(Mess.DATASET, Mess.contract());
-        Files.createDirectories(system.settings().path(Setting.OUTBOX));
+        Files.createDirectories(outbox());
+        if (cloud != null) {
+            cloud.start(system.table());
+            serve();
+            return;
+        }
         new Launcher(system, terminal).up(processes);
         if (keepsJob) {
             system.job(terminal::say).start(system.settings().home().jobJar());
         }
         supervisor.start();
+    }
+
+    /** Does what {@code ./landfall serve} does, without reading the admin's {@code .env}. Returns before the processes are ready. */
+    public void serve() throws IOException, InterruptedException {
+        Launcher launcher = new Launcher(system, terminal);
+        launcher.leaveToSupervisor();
+        launcher.up(List.of(LandfallSystem.SUPERVISOR));
+    }
+
+    /** The cloud of a system that is {@link #served}. */
+    public WebDavCloud cloud() {
+        return Objects.requireNonNull(cloud);
     }
 
     /** Writes the contract of a dataset, and makes its folder in the inbox. */
@@ -121,7 +155,15 @@ public final class ChaosSystem {
     }
 
     public Path inbox() {
-        return system.settings().path(Setting.INBOX);
+        return cloud == null
+                ? system.settings().path(Setting.INBOX)
+                : cloud.content().resolve("inbox");
+    }
+
+    public Path outbox() {
+        return cloud == null
+                ? system.settings().path(Setting.OUTBOX)
+                : cloud.content().resolve("outbox");
     }
 
     public JobControl job() {
@@ -168,7 +210,8 @@ public final class ChaosSystem {
                 ended++;
             }
         }
-        return ended;
+        system.settings().cloud().unmount();
+        return ended + (system.table().discard(WebDavCloud.NAME) ? 1 : 0);
     }
 
     /** Ends whatever an earlier run left in its folder, such as one whose command was killed. */
