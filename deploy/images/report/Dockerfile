@@ -5,7 +5,7 @@ FROM ${BASE}
 USER 0
 RUN command -v soffice >/dev/null || { \
       apt-get update \
-   && apt-get install -y --no-install-recommends libreoffice-writer-nogui fonts-liberation \
+   && apt-get install -y --no-install-recommends libreoffice-writer-nogui libreoffice-calc-nogui fonts-liberation \
    && rm -rf /var/lib/apt/lists/*; \
     }
 USER 10001:10001
