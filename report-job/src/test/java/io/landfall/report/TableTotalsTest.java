@@ -2,13 +2,19 @@ package io.landfall.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.report.job.ReportScope;
+import io.landfall.report.outbox.ReportRecord;
+import io.landfall.report.query.Coverage;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -46,6 +52,7 @@ class TableTotalsTest {
     void comparesAMonthWithTheOneBeforeInTheLanguageOfTheDataset(@TempDir Path folder) throws IOException {
         OfficeSales sales = new OfficeSales(folder);
         sales.contract(OfficeSales.CONTRACT.replace("language: en", "language: ru"));
+        FileRef april = sales.send("north-04.csv", "North", 0, "'2026-04-01', 'Tea', 1, 1");
 
         assertThat(sales.report(TestWarehouse.period(
                         "sales",
@@ -59,6 +66,12 @@ class TableTotalsTest {
                         "Tea|1|2 500,00|100,0|1 900,10|+31,6",
                         "Нет файла за март 2026: South.")
                 .noneMatch(line -> line.contains("-02.csv"));
+        try (DirectoryStream<Path> records =
+                Files.newDirectoryStream(folder.resolve("sales"), "sales_2026-03-01_*.json")) {
+            assertThat(Json.read(Files.readAllBytes(records.iterator().next()), ReportRecord.class)
+                            .coverage())
+                    .contains(new Coverage("day", Optional.of(LocalDate.of(2026, 2, 1)), List.of(april.fileId())));
+        }
     }
 
     @Test

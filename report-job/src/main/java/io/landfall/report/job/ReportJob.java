@@ -284,6 +284,7 @@ public final class ReportJob implements AutoCloseable {
                 ready,
                 clock.instant().truncatedTo(ChronoUnit.MILLIS),
                 Optional.of(source.provenance()),
+                queries.coverage(),
                 documents.took());
         outbox.record(dataset, baseName, record);
         return new Ready(record.report(), record.madeAt());

@@ -3,6 +3,7 @@ package io.landfall.report.outbox;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.json.Json;
+import io.landfall.report.query.Coverage;
 import io.landfall.report.query.Provenance;
 import java.time.Instant;
 import java.util.Map;
@@ -16,9 +17,15 @@ import java.util.stream.Collectors;
  * @param report the report and its documents with their hashes
  * @param madeAt when the report was created
  * @param madeFrom what it was made of
+ * @param coverage which of these files it depends on; the web page reads this and {@code madeFrom}
  * @param took milliseconds that each step took
  */
-public record ReportRecord(ReportReady report, Instant madeAt, Optional<Provenance> madeFrom, Map<String, Long> took) {
+public record ReportRecord(
+        ReportReady report,
+        Instant madeAt,
+        Optional<Provenance> madeFrom,
+        Optional<Coverage> coverage,
+        Map<String, Long> took) {
     /**
      * Reads a record of any release. Those of 0.1 lack some members; their documents must not be made again.
      *

@@ -116,6 +116,11 @@ public final class FormQueries implements Results {
         return !source.hasOnlyTimesOfDay();
     }
 
+    /** Which rows the results so far depend on. */
+    public synchronized Optional<Coverage> coverage() {
+        return tables.coverage();
+    }
+
     /** A sentence for each kind of stored rows that the report does not count. */
     public synchronized List<Message> remarks() {
         return tables.omitted().stream().map(ReportRows.Omitted::remark).toList();

@@ -32,6 +32,7 @@ import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
+import org.jspecify.annotations.Nullable;
 
 /** The rows of a report: the current rows of its files within its days. It also counts the stored rows that it omits. */
 final class ReportRows {
@@ -47,6 +48,7 @@ final class ReportRows {
     private final ReportSource source;
     private final MarkedRows ofFiles;
     private final MarkedRows ofDays;
+    private @Nullable List<String> fileIds;
 
     /** Takes the rows of {@link ReportSource#contenders}. */
     ReportRows(StoredRows stored, ReportSource source) {
@@ -76,9 +78,12 @@ final class ReportRows {
 
     /** Ids of the files that have rows within the days, current or replaced. */
     List<String> fileIds() {
-        return ofDays.all().select(CuratedRows.FILE_ID).distinct().collectAsList().stream()
-                .map(row -> row.getString(0))
-                .toList();
+        if (fileIds == null) {
+            fileIds = ofDays.all().select(CuratedRows.FILE_ID).distinct().collectAsList().stream()
+                    .map(row -> row.getString(0))
+                    .toList();
+        }
+        return fileIds;
     }
 
     /** The replaced rows with the columns of rejected ones, if the contract rejects them. */

@@ -100,6 +100,12 @@ final class ReportTables {
         };
     }
 
+    Optional<Coverage> coverage() {
+        return Optional.ofNullable(totals)
+                .flatMap(TotalTables::coverage)
+                .or(() -> Coverage.of(source, source.extent().from(), () -> rows().fileIds()));
+    }
+
     private TotalTables totals() {
         if (totals == null) {
             totals = new TotalTables(spark, source, rows(), () -> expected().collectAsList());

@@ -111,6 +111,11 @@ final class SummedRows {
                 && firstRead().filter(month.minusMonths(1).atDay(1)::isBefore).isEmpty();
     }
 
+    Optional<Coverage> coverage() {
+        return Coverage.of(
+                source, firstRead(), () -> cells().stream().map(Cell::fileId).toList());
+    }
+
     private Optional<LocalDate> firstRead() {
         return beginBefore().or(() -> from);
     }

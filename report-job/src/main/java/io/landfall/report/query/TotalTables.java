@@ -1,6 +1,7 @@
 package io.landfall.report.query;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
@@ -61,6 +62,11 @@ final class TotalTables {
                                 .toList());
             default -> throw new IllegalArgumentException("there is no table " + name);
         };
+    }
+
+    /** Empty unless totals were read. */
+    Optional<Coverage> coverage() {
+        return sums == null ? Optional.empty() : rows.coverage();
     }
 
     private SumTables sums() {

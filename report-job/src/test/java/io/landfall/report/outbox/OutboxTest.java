@@ -83,6 +83,6 @@ class OutboxTest {
                 1,
                 List.of(document),
                 Optional.empty());
-        outbox.record("patients", name, new ReportRecord(ready, made, Optional.empty(), Map.of()));
+        outbox.record("patients", name, new ReportRecord(ready, made, Optional.empty(), Optional.empty(), Map.of()));
     }
 }

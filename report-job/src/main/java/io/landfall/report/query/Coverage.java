@@ -1,0 +1,43 @@
+package io.landfall.report.query;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.form.FormCheck;
+import io.landfall.contract.form.FormFile;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Which changes of files leave a report as it is.
+ *
+ * @param timeColumn the column by which rows belong to its days
+ * @param firstDay of the rows that it shows, those of the period before included; empty if there is no limit
+ * @param unusedFiles ids of the files that have no rows within these days
+ */
+public record Coverage(String timeColumn, Optional<LocalDate> firstDay, List<String> unusedFiles) {
+    /** Empty if rows have no times, or if a row of another day can replace one of the report. */
+    static Optional<Coverage> of(
+            ReportSource source, Optional<LocalDate> firstDay, Supplier<List<String>> filesWithinDays) {
+        return source.column(ReportRows.TIME)
+                .filter(time -> FormCheck.fits(FormFile.Kind.TIME, time.type()))
+                .map(Column::name)
+                .filter(time -> source.sameKey()
+                        .map(key -> key.columns().contains(time))
+                        .orElse(true))
+                .map(time -> new Coverage(
+                        time,
+                        firstDay,
+                        source.extent().hasDays() && source.sealed().size() > 1
+                                ? others(source, Set.copyOf(filesWithinDays.get()))
+                                : List.of()));
+    }
+
+    private static List<String> others(ReportSource source, Set<String> used) {
+        return source.sealed().stream()
+                .map(entry -> entry.file().fileId())
+                .filter(id -> !used.contains(id))
+                .toList();
+    }
+}
