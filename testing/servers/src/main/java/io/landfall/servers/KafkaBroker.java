@@ -1,8 +1,6 @@
 package io.landfall.servers;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -28,21 +27,22 @@ public final class KafkaBroker implements AutoCloseable {
 
     /** Starts it from the class path of the tests. */
     public static KafkaBroker start(Path folder) throws IOException, InterruptedException {
-        int port;
-        int controller;
-        // Both are open at once, so that they differ.
-        try (ServerSocket first = anyPort();
-                ServerSocket second = anyPort()) {
-            port = first.getLocalPort();
-            controller = second.getLocalPort();
-        }
+        return start(folder, List.of(), "");
+    }
+
+    /** Starts it with further listeners, such as {@code SSL://127.0.0.1:9093}, and further lines of its configuration. */
+    public static KafkaBroker start(Path folder, List<String> listeners, String more)
+            throws IOException, InterruptedException {
+        String others = listeners.stream().map(listener -> "," + listener).collect(Collectors.joining());
+        int port = ServerProcess.freePort();
+        int controller = ServerProcess.freePort();
         Path settings = folder.resolve("server.properties");
         Files.writeString(settings, """
                 process.roles=broker,controller
                 node.id=1
                 controller.quorum.voters=1@127.0.0.1:%2$d
-                listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
-                advertised.listeners=PLAINTEXT://127.0.0.1:%1$d
+                listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d%4$s
+                advertised.listeners=PLAINTEXT://127.0.0.1:%1$d%4$s
                 controller.listener.names=CONTROLLER
                 log.dirs=%3$s
                 offsets.topic.num.partitions=1
@@ -50,7 +50,7 @@ public final class KafkaBroker implements AutoCloseable {
                 transaction.state.log.num.partitions=1
                 transaction.state.log.replication.factor=1
                 group.initial.rebalance.delay.ms=0
-                """.formatted(port, controller, folder.resolve("log")));
+                """.formatted(port, controller, folder.resolve("log"), others) + more);
         List<String> format = List.of("format", "-t", "4L6g3nShT-eMCtK--X86sw", "-c", settings.toString());
         Process formatting = java(folder, "kafka.tools.StorageTool", format);
         if (formatting.waitFor() != 0) {
@@ -100,9 +100,5 @@ public final class KafkaBroker implements AutoCloseable {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         folder.resolve("kafka.log").toFile()))
                 .start();
-    }
-
-    private static ServerSocket anyPort() throws IOException {
-        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 }
