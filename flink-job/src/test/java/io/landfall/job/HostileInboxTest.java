@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.LedgerEntry.Status;
@@ -216,11 +217,11 @@ class HostileInboxTest {
                 own = shortened(own + "Ж".repeat(255));
             }
             String parent = i % 7 == 0 ? "..y/" : "";
-            if (FileNameCodec.isIgnored(own) || !parent.isEmpty()) {
+            if (InboxNames.isIgnored(own) || !parent.isEmpty()) {
                 own = "x" + own;
                 parent = parent.isEmpty() ? "" : "x" + parent;
             }
-            own = FileNameCodec.isIgnored(own) ? own + "x" : own;
+            own = InboxNames.isIgnored(own) ? own + "x" : own;
             String path = parent + shortened(own);
             Path file = FileNameCodec.path(Files.createDirectories(dataset), path);
             Files.createDirectories(file.getParent());

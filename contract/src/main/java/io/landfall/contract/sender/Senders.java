@@ -1,6 +1,7 @@
 package io.landfall.contract.sender;
 
 import io.landfall.contract.message.Message;
+import io.landfall.contract.text.Glob;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -133,5 +134,12 @@ public record Senders(List<Sender> all, List<String> columns) {
         return ofFolder(path)
                 .flatMap(sender -> ofPath(other).filter(name -> !name.equals(sender.name())))
                 .isPresent();
+    }
+
+    /** Whether a path matches one of the dataset's patterns. They hold in the folder of a sender as they do in the dataset's. */
+    public boolean matches(List<Glob> globs, String path) {
+        String within = withinFolder(path);
+        return globs.stream()
+                .anyMatch(glob -> glob.matches(path) || (within.length() < path.length() && glob.matches(within)));
     }
 }

@@ -2,6 +2,7 @@ package io.landfall.job.arrival;
 
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.layout.CompanionNames;
+import io.landfall.contract.layout.CorrectionName;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.inspection.ChecksumFile;
 import io.landfall.format.container.ZipDirectory;
@@ -85,7 +86,7 @@ final class FileCompleteness {
             return;
         }
         boolean standing = state == KnownFileState.SETTLING;
-        if ((standing && !scan.isSettled(file.known())) || !memory.hasRoom()) {
+        if ((standing && !scan.isSettled(rules, file)) || !memory.hasRoom()) {
             return;
         }
         if (standing && rules.space() != FolderRules.Space.ENOUGH) {
@@ -200,7 +201,7 @@ final class FileCompleteness {
     /** Called when the content is complete: checks that companions and checksum file exist and have settled. */
     private void checkAttached(Found file, AttachedFiles attached, boolean lacks) {
         Optional<Found> moving = attached.all().stream()
-                .filter(each -> !scan.isSettled(each.known()))
+                .filter(each -> !scan.isSettled(rules, each))
                 .findFirst();
         if (!lacks && moving.isEmpty()) {
             report(file, attached);

@@ -8,9 +8,6 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 
 /**
  * Converts file names in the inbox to text and back without loss. Bytes that are not valid UTF-8 become U+FFFD and two
@@ -19,45 +16,8 @@ import java.util.Set;
 public final class FileNameCodec {
     private static final char ESCAPE = '\uFFFD';
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
-    private static final List<String> UNFINISHED = List.of(
-            "~",
-            ".part",
-            ".partial",
-            ".filepart",
-            ".crdownload",
-            ".opdownload",
-            ".download",
-            ".tmp",
-            ".temp",
-            ".swp",
-            ".swx",
-            ".aria2");
-    private static final Set<String> OF_THE_SYSTEM = Set.of(
-            "desktop.ini",
-            "thumbs.db",
-            "ehthumbs.db",
-            "icon\r",
-            "$recycle.bin",
-            "system volume information",
-            "lost+found",
-            "@eadir",
-            "__macosx");
 
     private FileNameCodec() {}
-
-    /**
-     * Whether a file or folder is ignored: it is hidden, a temporary file of a running upload, or metadata of an
-     * operating system.
-     *
-     * @param name last part of a path
-     */
-    public static boolean isIgnored(String name) {
-        if (name.startsWith(".") || name.startsWith("~$")) {
-            return true;
-        }
-        String lower = name.toLowerCase(Locale.ROOT);
-        return OF_THE_SYSTEM.contains(lower) || UNFINISHED.stream().anyMatch(lower::endsWith);
-    }
 
     /**
      * The path of a file.

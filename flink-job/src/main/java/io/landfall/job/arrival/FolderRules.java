@@ -6,6 +6,8 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.CsvDialect.Trailer;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.layout.CorrectionName;
+import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.sender.Senders;
 import io.landfall.contract.text.Glob;
 import io.landfall.engine.inspection.ChecksumFile;
@@ -155,15 +157,15 @@ public final class FolderRules {
         Optional<ChecksumFile.Kind> checksum = ChecksumFile.Kind.of(name);
         if (checksum.isPresent()) {
             String of = checksum.get().dataName(name);
-            return FileNameCodec.isIgnored(of) || matches(exclude, folder + of) ? Role.EXCLUDED : Role.CHECKSUM;
+            return InboxNames.isIgnored(of) || senders.matches(exclude, folder + of) ? Role.EXCLUDED : Role.CHECKSUM;
         }
-        if (matches(exclude, folder + name)) {
+        if (senders.matches(exclude, folder + name)) {
             return Role.EXCLUDED;
         }
         if (companion(name).isPresent()) {
             return Role.COMPANION;
         }
-        return matches(include, folder + name) ? Role.DATA : Role.UNCLAIMED;
+        return senders.matches(include, folder + name) ? Role.DATA : Role.UNCLAIMED;
     }
 
     /** The companion with the longest suffix that a name ends with. */
@@ -184,10 +186,7 @@ public final class FolderRules {
         return name.toLowerCase(Locale.ROOT).endsWith(".zip");
     }
 
-    /** Patterns hold in the folder of a sender as they do in the dataset's. */
-    private boolean matches(List<Glob> globs, String path) {
-        String within = senders.withinFolder(path);
-        return globs.stream()
-                .anyMatch(glob -> glob.matches(path) || (within.length() < path.length() && glob.matches(within)));
+    boolean isOfSender(String path) {
+        return senders.ofFolder(path).isPresent();
     }
 }

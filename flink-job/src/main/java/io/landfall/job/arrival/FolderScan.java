@@ -146,7 +146,10 @@ final class FolderScan {
             }
             if (rules.hasCompanions() || KnownFileState.state(known) == KnownFileState.COMPLETE) {
                 data.add(found);
-            } else if (!isReported(known) && scan.isSettled(known) && scan.isDue(known) && toCheck < CHECKED_AT_ONCE) {
+            } else if (!isReported(known)
+                    && scan.isSettled(rules, found)
+                    && scan.isDue(known)
+                    && toCheck < CHECKED_AT_ONCE) {
                 toCheck++;
                 data.add(found);
             }

@@ -1,5 +1,6 @@
 package io.landfall.job.arrival;
 
+import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.message.Message;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.arrival.ArrivalNotice.WaitingFile;
@@ -70,6 +71,24 @@ final class InboxScan {
     /** Whether a file has been unchanged for long enough. */
     boolean isSettled(long file) {
         return now() - KnownFileState.since(file) >= patience.settle().toMillis();
+    }
+
+    /** The same for a file of a dataset. What a sender uploaded is known to be whole. */
+    boolean isSettled(FolderRules rules, FolderScan.Found file) {
+        return isSettled(file.known())
+                || (rules.isOfSender(file.path())
+                        && canOpen(rules.dataset() + "/" + file.folder()
+                                + InboxNames.wholeMarker(
+                                        file.entry().name(), file.entry().bytes())));
+    }
+
+    private boolean canOpen(String path) {
+        try {
+            inbox().open(path).close();
+            return true;
+        } catch (IOException e) {
+            return false; // without its marker, a file settles like any other
+        }
     }
 
     /** Whether the waiting time of a file has expired. */

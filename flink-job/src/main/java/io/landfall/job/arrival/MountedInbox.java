@@ -1,5 +1,6 @@
 package io.landfall.job.arrival;
 
+import io.landfall.contract.layout.InboxNames;
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.DirectoryIteratorException;
@@ -56,7 +57,7 @@ final class MountedInbox implements Inbox {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(path(folder))) {
             for (Path entry : entries) {
                 String name = FileNameCodec.text(entry);
-                if (!FileNameCodec.isIgnored(name)) {
+                if (!InboxNames.isIgnored(name)) {
                     show(entry, name, visitor);
                 }
             }

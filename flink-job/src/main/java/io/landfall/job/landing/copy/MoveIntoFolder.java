@@ -1,6 +1,6 @@
 package io.landfall.job.landing.copy;
 
-import io.landfall.job.arrival.FileNameCodec;
+import io.landfall.contract.layout.InboxNames;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -23,7 +23,7 @@ public final class MoveIntoFolder {
     /** Whether there is a file at this path below the inbox. */
     public boolean has(String file) {
         try {
-            return Stream.of(file.split("/", -1)).noneMatch(part -> part.isEmpty() || FileNameCodec.isIgnored(part))
+            return Stream.of(file.split("/", -1)).noneMatch(part -> part.isEmpty() || InboxNames.isIgnored(part))
                     && Files.isRegularFile(inbox.path("", file), LinkOption.NOFOLLOW_LINKS);
         } catch (InaccessibleException e) {
             return false; // it is not below the inbox

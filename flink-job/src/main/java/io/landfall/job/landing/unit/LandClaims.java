@@ -1,7 +1,7 @@
 package io.landfall.job.landing.unit;
 
 import io.landfall.contract.event.StageEvent;
-import io.landfall.job.arrival.CorrectionName;
+import io.landfall.contract.layout.CorrectionName;
 import io.landfall.job.blocking.BlockingAsyncFunction;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.correction.LandCorrection;

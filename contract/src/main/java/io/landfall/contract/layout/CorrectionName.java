@@ -1,4 +1,4 @@
-package io.landfall.job.arrival;
+package io.landfall.contract.layout;
 
 import java.util.Locale;
 

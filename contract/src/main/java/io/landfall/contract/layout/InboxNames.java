@@ -1,0 +1,56 @@
+package io.landfall.contract.layout;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Names in the inbox that are no data. */
+public final class InboxNames {
+    /** Begins the names of the hidden files that an upload makes. */
+    public static final String UPLOAD = ".upload-";
+
+    private static final List<String> UNFINISHED = List.of(
+            "~",
+            ".part",
+            ".partial",
+            ".filepart",
+            ".crdownload",
+            ".opdownload",
+            ".download",
+            ".tmp",
+            ".temp",
+            ".swp",
+            ".swx",
+            ".aria2");
+    private static final Set<String> OF_THE_SYSTEM = Set.of(
+            "desktop.ini",
+            "thumbs.db",
+            "ehthumbs.db",
+            "icon\r",
+            "$recycle.bin",
+            "system volume information",
+            "lost+found",
+            "@eadir",
+            "__macosx");
+
+    private InboxNames() {}
+
+    /**
+     * Whether a file or folder is ignored: it is hidden, a temporary file of a running upload, or metadata of an
+     * operating system.
+     *
+     * @param name last part of a path
+     */
+    public static boolean isIgnored(String name) {
+        if (name.startsWith(".") || name.startsWith("~$")) {
+            return true;
+        }
+        String lower = name.toLowerCase(Locale.ROOT);
+        return OF_THE_SYSTEM.contains(lower) || UNFINISHED.stream().anyMatch(lower::endsWith);
+    }
+
+    /** The empty file beside a sender's upload that shows that it is whole at this length, so that it need not settle. */
+    public static String wholeMarker(String name, long bytes) {
+        return UPLOAD + FileRef.idOf("upload", bytes + " " + name) + ".whole";
+    }
+}
