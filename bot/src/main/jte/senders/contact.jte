@@ -4,6 +4,8 @@
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
+@import java.net.URLEncoder
+@import java.nio.charset.StandardCharsets
 @import java.util.List
 @param Texts texts
 @param Person person
@@ -13,9 +15,10 @@
 @param boolean hasTelegram
 @param List<MailFailures.Failure> unsent
 !{String home = "/datasets/" + contract.dataset();}
-@template.layout(texts = texts, person = person, title = contact.sender(), assets = List.of("senders.css", "senders.js"), content = @`
+@template.layout(texts = texts, person = person, title = contact.sender(), assets = List.of("senders.css", "senders.js", "link-buttons.css", "link-buttons.js"), content = @`
   <p class="back"><a href="${home}"><bdi>${contract.title()}</bdi></a> / <a href="${home}/senders">${texts.get("deliveries.title")}</a></p>
   <h1><bdi>${contact.sender()}</bdi></h1>
+  <section data-load="${home}/link?sender=${URLEncoder.encode(contact.sender(), StandardCharsets.UTF_8)}"></section>
   <h2>${texts.get("contact.messages")}</h2>
   @for(MailFailures.Failure mail : unsent)
     @if(mail.affects(contact.email()))<p class="message">${mail.inWords(texts)}</p>@endif

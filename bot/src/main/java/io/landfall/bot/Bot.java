@@ -1,5 +1,6 @@
 package io.landfall.bot;
 
+import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.command.BotCommand;
 import io.landfall.bot.command.ButtonAction;
 import io.landfall.bot.command.Commands;
@@ -40,6 +41,12 @@ import io.landfall.bot.file.UnusualButtons;
 import io.landfall.bot.file.WaitingFiles;
 import io.landfall.bot.incoming.AnswerUpdates;
 import io.landfall.bot.incoming.StoreUpdates;
+import io.landfall.bot.link.LinkActions;
+import io.landfall.bot.link.LinkButtons;
+import io.landfall.bot.link.LinkGate;
+import io.landfall.bot.link.LinkPage;
+import io.landfall.bot.link.LinkUploads;
+import io.landfall.bot.link.Links;
 import io.landfall.bot.mail.MailFailures;
 import io.landfall.bot.mail.Mails;
 import io.landfall.bot.mount.MountNotifier;
@@ -87,6 +94,7 @@ import io.landfall.bot.text.Texts;
 import io.landfall.bot.totals.KeptFileTotals;
 import io.landfall.bot.totals.KeptTotals;
 import io.landfall.bot.upload.InboxFolder;
+import io.landfall.bot.upload.SenderInbox;
 import io.landfall.bot.upload.SentFiles;
 import io.landfall.bot.upload.Uploads;
 import io.landfall.bot.web.PageChanges;
@@ -139,6 +147,7 @@ final class Bot implements AutoCloseable {
     private final Reports reports;
     private final Visitors visitors;
     private final InboxFolder inbox;
+    private final SenderInbox senderInbox;
     private final PageChanges changes;
     private final WebCommands webCommands;
     private final WebHdfsFiles hdfs;
@@ -187,6 +196,7 @@ final class Bot implements AutoCloseable {
         this.commands = chatCommands();
         this.rejectsButton = new RejectsButton(files, pending, messages);
         this.inbox = new InboxFolder(settings.inbox(), settings.sentinel());
+        this.senderInbox = new SenderInbox(database, inbox, clock);
         this.sentFiles = new SentFiles(database, datasets, messages, records, inbox);
 
         this.changes = new PageChanges(clock);
@@ -250,6 +260,7 @@ final class Bot implements AutoCloseable {
                 new FilePages(database, files, questions, datasets, reports, webCommands, settings.eraseAfter()),
                 new SamplePages(webCommands, hdfs, datasets),
                 new RejectPages(database, webCommands, hdfs),
+                this::addLinks,
                 new Uploads(
                         inbox,
                         webCommands,
@@ -266,6 +277,15 @@ final class Bot implements AutoCloseable {
                 new SystemPage(database, clock, settings.tools(), messages, mails, webCommands));
     }
 
+    private void addLinks(JavalinDefaultRoutingApi routes) {
+        LinkGate gate = new LinkGate(database, datasets);
+        RejectPages rejects = new RejectPages(database, webCommands, hdfs);
+        new LinkButtons(database, webCommands, settings.webAddress()).addTo(routes);
+        new LinkPage(gate, database, senderInbox, totals, receipts, rejects, clock).addTo(routes);
+        new LinkUploads(gate, database, senderInbox, records).addTo(routes);
+        new LinkActions(gate, database, webCommands, rejects, clock).addTo(routes);
+    }
+
     private List<EventReaction> reactions() {
         return List.of(
                 changes,
@@ -279,7 +299,15 @@ final class Bot implements AutoCloseable {
                 new ReportNotifier(deliveries, pending, digests, mails, chats, messages),
                 new CommandResultNotifier(pending, paused),
                 new OwnCommands(
-                        Map.of(Verb.DISMISS, new Attention(datasets), Verb.EXCUSE, new Excuses(datasets)),
+                        Map.of(
+                                Verb.DISMISS,
+                                new Attention(datasets),
+                                Verb.EXCUSE,
+                                new Excuses(datasets),
+                                Verb.LINK,
+                                new Links(datasets, clock),
+                                Verb.UNLINK,
+                                new Links(datasets, clock)),
                         events,
                         changes::touch,
                         clock),
@@ -404,6 +432,7 @@ final class Bot implements AutoCloseable {
         work("reminders", reminders::sendDue);
         work("digests", digests::showChanged);
         work("waiting-files", waitingFiles::check);
+        work("upload-leftovers", () -> senderInbox.removeLeftovers(datasets));
         work("gone-documents", goneDocuments()::check);
         work("expired-rows", expiredRows()::check);
         workers.add(BackgroundWorker.start("schedules", datasets.changes(), watchDatasets::look));

@@ -11,6 +11,8 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.store.ContractSet;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -68,10 +70,23 @@ final class Offices implements AutoCloseable {
 
     /** In the folder of an earlier one it is that bot after a restart. */
     Offices(Path folder, String contract, MailAccount mail) throws Exception {
+        this(folder, contract, mail, Optional.empty());
+    }
+
+    /** A bot whose pages need a login. */
+    static Offices withLogins(Path folder) throws Exception {
+        int port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        return new Offices(folder, CONTRACT, LoneBot.MAIL, Optional.of(URI.create("http://127.0.0.1:" + port)));
+    }
+
+    private Offices(Path folder, String contract, MailAccount mail, Optional<URI> address) throws Exception {
         lone = new LoneBot(
                 folder,
                 hdfs.address(),
-                Optional.empty(),
+                address,
                 new RowsDatabase(TestDatabase.url(folder), TestDatabase.password()),
                 mail);
         if (!lone.database.inTransaction(
@@ -88,7 +103,7 @@ final class Offices implements AutoCloseable {
         hdfs.write(
                 Layout.contractSet(1),
                 new ContractSet(1, Instant.EPOCH, "admin", List.of(), Map.of(DATASET, sha256), Optional.empty()));
-        server = lone.bot.pages(0);
+        server = lone.bot.pages(address.map(URI::getPort).orElse(0));
         lone.bot.work("kafka", () -> {
             pass();
             return Duration.ofMillis(20);
@@ -170,14 +185,21 @@ final class Offices implements AutoCloseable {
                 .toList();
     }
 
+    List<String> routes() {
+        return server.routes();
+    }
+
     String address(String path) {
         return "http://127.0.0.1:" + server.port() + path;
     }
 
-    HttpResponse<String> ask(String method, String path, String body) throws Exception {
+    HttpResponse<String> ask(String method, String path, String body, String... headers) throws Exception {
         return client.send(
                 HttpRequest.newBuilder(URI.create(address(path)))
-                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .headers(Stream.concat(
+                                        Stream.of("Content-Type", "application/x-www-form-urlencoded"),
+                                        Stream.of(headers))
+                                .toArray(String[]::new))
                         .method(method, HttpRequest.BodyPublishers.ofString(body))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());

@@ -115,10 +115,12 @@ public final class Contacts {
 
     /** Forgets the senders that a contract no longer names, so that a later one of the same name inherits nothing. */
     public static void forgetOthers(Transaction transaction, DatasetContract contract) {
-        transaction.update(
-                "delete from contact where dataset = ? and sender <> all(?)",
-                contract.dataset(),
-                contract.senders().names().toArray(String[]::new));
+        for (String table : List.of("contact", "sender_link")) {
+            transaction.update(
+                    "delete from " + table + " where dataset = ? and sender <> all(?)",
+                    contract.dataset(),
+                    contract.senders().names().toArray(String[]::new));
+        }
     }
 
     private static void add(Transaction transaction, Contact contact) {

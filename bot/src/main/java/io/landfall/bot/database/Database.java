@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ public final class Database implements AutoCloseable {
 
     private final String url;
     private final Properties properties = new Properties();
+    private final ReentrantLock queue = new ReentrantLock(true);
     private @Nullable Connection connection;
 
     private Database(String url, String password) {
@@ -161,6 +163,16 @@ public final class Database implements AutoCloseable {
         }
         transaction.actionsAfterCommit().forEach(Runnable::run);
         return result;
+    }
+
+    /** Like {@link #inTransaction}, for requests that come in crowds. They queue apart, so other work waits for only one of them. */
+    public <T> T inTurn(Function<Transaction, T> work) {
+        queue.lock();
+        try {
+            return inTransaction(work);
+        } finally {
+            queue.unlock();
+        }
     }
 
     /** Does work in one transaction; see {@link #inTransaction}. */

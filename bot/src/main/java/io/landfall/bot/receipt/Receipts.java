@@ -59,7 +59,7 @@ public final class Receipts {
     }
 
     /** The state of a file as its sender sees it. */
-    static String outcome(FileView file) {
+    public static String outcome(FileView file) {
         return switch (file.state()) {
             case "unusual" -> file.rows().quarantined() > 0 ? "partly" : "stored";
             case "proposed" -> "waiting";

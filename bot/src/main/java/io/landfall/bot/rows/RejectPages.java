@@ -70,24 +70,29 @@ public final class RejectPages implements WebFeature {
     }
 
     private void download(Context context) throws IOException, InterruptedException {
-        Map<String, String> arguments = new TreeMap<>(file(context));
-        arguments.put("workbook", "true");
-        arguments.put("language", Pages.texts(context).language());
-        Optional<CommandResult> result = commands.readForDownload(context, new Request(Verb.REJECTS, arguments));
+        Map<String, String> file = file(context);
+        Optional<String> problem = sendWorkbook(context, new Request(Verb.REJECTS, file));
+        problem.ifPresent(text -> render(context, Optional.empty(), text));
+    }
+
+    /** Sends the rejected rows of a request's file as a workbook, or sets the status and returns why there is none. */
+    public Optional<String> sendWorkbook(Context context, Request request) throws IOException, InterruptedException {
+        String dataset = request.get(Argument.DATASET);
+        Optional<CommandResult> result = commands.readForDownload(
+                context,
+                request.with(Argument.WORKBOOK, true)
+                        .with(Argument.LANGUAGE, Pages.texts(context).language()));
         Optional<byte[]> workbook =
                 result.filter(of -> of.outcome() == Outcome.DONE).isPresent()
-                        ? hdfs.read(Layout.rejectsWorkbook(context.pathParam("dataset"), context.pathParam("fileId")))
+                        ? hdfs.read(Layout.rejectsWorkbook(dataset, request.get(Argument.FILE_ID)))
                         : Optional.empty();
         if (workbook.isEmpty()) {
             context.status(result.isEmpty() ? HttpStatus.GATEWAY_TIMEOUT : HttpStatus.CONFLICT);
-            render(
-                    context,
-                    Optional.empty(),
+            return Optional.of(
                     (Pages.texts(context).get("rejects.no-workbook") + " " + message(context, result)).strip());
-            return;
         }
-        Download.attachment(context, context.pathParam("dataset") + ".rejects", "xlsx")
-                .send(out -> out.write(workbook.get()));
+        Download.attachment(context, dataset + ".rejects", "xlsx").send(out -> out.write(workbook.get()));
+        return Optional.empty();
     }
 
     private void show(Context context) throws IOException, InterruptedException {
@@ -106,6 +111,15 @@ public final class RejectPages implements WebFeature {
             context.status(HttpStatus.NOT_MODIFIED);
             return;
         }
+        Listing listing = list(context, request, etag);
+        render(context, listing.rows(), listing.message());
+    }
+
+    /** Rejected rows, or why there are none. Both are empty if they should be asked for again. */
+    public record Listing(Optional<RejectsView> rows, String message) {}
+
+    /** Asks the job for the rows that a request selects. */
+    public Listing list(Context context, Request request, String etag) throws IOException, InterruptedException {
         Optional<CommandResult> result = commands.read(context, request);
         Optional<RejectedRows> rows =
                 result.filter(of -> of.outcome() == Outcome.DONE).isPresent()
@@ -115,10 +129,9 @@ public final class RejectPages implements WebFeature {
         if (rows.flatMap(RejectedRows::overview)
                 .filter(overview -> !answers(overview, request))
                 .isPresent()) {
-            render(context, Optional.empty(), ""); // the rows of another reader came between; the page asks again
-            return;
+            return new Listing(Optional.empty(), ""); // the rows of another reader came between
         }
-        render(context, rows.map(found -> RejectsView.of(found, etag)), message(context, result));
+        return new Listing(rows.map(found -> RejectsView.of(found, etag)), message(context, result));
     }
 
     private static boolean answers(RejectOverview overview, Request request) {

@@ -104,6 +104,11 @@ public final class ContactPages implements WebFeature {
         if (!TemplateWorkbook.fits(contract)) {
             throw new NotFoundResponse();
         }
+        sendTemplate(context, contract);
+    }
+
+    /** Answers with the template of a contract that can have one. */
+    public static void sendTemplate(Context context, DatasetContract contract) throws IOException {
         String name = URLEncoder.encode(TemplateWorkbook.fileName(contract), StandardCharsets.UTF_8)
                 .replace("+", "%20");
         new Download(context, "xlsx", "attachment; filename*=UTF-8''" + name)

@@ -1,15 +1,18 @@
 package io.landfall.bot.upload;
 
+import io.landfall.contract.layout.InboxNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -101,7 +104,7 @@ public final class InboxFolder {
             }
             Files.createDirectories(folder);
         }
-        Path part = Files.createTempFile(folder, ".upload-", ".part");
+        Path part = Files.createTempFile(folder, InboxNames.UPLOAD, ".part");
         try {
             try (OutputStream out = Files.newOutputStream(part)) {
                 content.transferTo(out);
@@ -113,6 +116,20 @@ public final class InboxFolder {
                     StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(part);
+        }
+    }
+
+    /** Removes what uploads left in a folder before a time: their markers, and parts of a process that was killed. */
+    void removeLeftovers(String folder, Instant before) throws IOException {
+        if (lacks(folder)) {
+            return;
+        }
+        try (DirectoryStream<Path> hidden = Files.newDirectoryStream(inbox.resolve(folder), InboxNames.UPLOAD + "*")) {
+            for (Path file : hidden) {
+                if (file.toFile().lastModified() < before.toEpochMilli()) {
+                    Files.deleteIfExists(file);
+                }
+            }
         }
     }
 }

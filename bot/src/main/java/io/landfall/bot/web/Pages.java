@@ -35,7 +35,8 @@ public final class Pages {
 
     /** The texts in the reader's language: that of a cookie, or else of the browser. */
     public static Texts texts(Context context) {
-        return Texts.in(Optional.ofNullable(context.cookie(LANGUAGE))
+        return Texts.in(Optional.ofNullable(context.<String>attribute(LANGUAGE))
+                .or(() -> Optional.ofNullable(context.cookie(LANGUAGE)))
                 .or(() -> Optional.ofNullable(context.header("Accept-Language"))
                         .map(accepted -> accepted.split("[,;]", 2)[0]))
                 .orElse(""));
@@ -47,6 +48,11 @@ public final class Pages {
 
     static void notFound(Context context) {
         show(context, "missing", Map.of());
+    }
+
+    /** Answers one request in a language, whatever the browser prefers. */
+    public static void speakOnce(Context context, String language) {
+        context.attribute(LANGUAGE, language);
     }
 
     /** Chooses the language of all pages. */

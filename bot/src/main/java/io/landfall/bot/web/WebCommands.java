@@ -36,6 +36,7 @@ import java.util.concurrent.TimeoutException;
  * asks for it again: browsers have too few connections to hold one for each command while the job is away.
  */
 public final class WebCommands implements EventReaction, WebFeature {
+    private static final String REQUESTER = "requester";
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
@@ -85,7 +86,16 @@ public final class WebCommands implements EventReaction, WebFeature {
         return read(context, command(context, request), DOWNLOAD_TIMEOUT);
     }
 
+    /** Lets the commands of a request pass without a person. The caller must check each of them itself. */
+    public static void permitAs(Context context, String requester) {
+        context.attribute(REQUESTER, requester);
+    }
+
     private Command command(Context context, Request request) {
+        String permitted = context.attribute(REQUESTER);
+        if (permitted != null) {
+            return new Command(request.verb().word(), request.arguments(), permitted);
+        }
         Person person = permit(context, request.verb().role(), request.verb().word() + " " + request.arguments());
         return new Command(request.verb().word(), request.arguments(), requester(person));
     }

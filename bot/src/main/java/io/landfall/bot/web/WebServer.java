@@ -46,6 +46,15 @@ public final class WebServer implements AutoCloseable {
                 .start(host, port);
     }
 
+    /** Method and pattern of each route, such as {@code GET /files/{key}}. */
+    public List<String> routes() {
+        return server.unsafe.internalRouter.allHttpHandlers().stream()
+                .map(route -> route.endpoint)
+                .filter(route -> route.method.isHttpMethod())
+                .map(route -> route.method.name() + " " + route.path)
+                .toList();
+    }
+
     /** The port that it listens on. */
     public int port() {
         return server.port();

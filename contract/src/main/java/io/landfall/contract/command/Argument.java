@@ -43,6 +43,8 @@ public record Argument<T>(String key, Message meaning, String form, Function<Str
     public static final Argument<String> QUESTION = text("question", Message.of("argument.question"), ANY);
     public static final Argument<String> CHOICE = text("choice", Message.of("argument.choice"), ANY);
     public static final Argument<String> SENT_BY = text("sender", Message.of("argument.sender"), ANY);
+    public static final Argument<String> CODE_HASH =
+            text("codeSha256", Message.of("argument.code-hash"), "[0-9a-f]{64}");
     public static final Argument<Boolean> UNDO = flag("undo");
     public static final Argument<Boolean> LASTING = flag("lasting");
     public static final Argument<Boolean> ALL_FILES = flag("allFiles");

@@ -1,0 +1,79 @@
+package io.landfall.bot.file;
+
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.dataset.Datasets;
+import io.landfall.contract.answer.Replacing;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.sender.Sender;
+import java.util.List;
+import java.util.Optional;
+
+/** The files of one sender, and no others: those whose newest generation names them, and those in their folder that name no one. */
+public final class SenderFiles {
+    private static final String OWN = """
+        select body from landed_file file where dataset = ? and newest
+        and (sender = ? or (sender is null and split_part(name, '/', 1) = ? and strpos(name, '/') > 0 and ? = all (
+          select sender from landed_file where file_id = file.file_id and sender is not null order by seq desc limit 1)))
+        """;
+
+    private final Datasets datasets;
+    private final String dataset;
+    private final Sender sender;
+
+    /**
+     * The newest generation of a file.
+     *
+     * @param question what it waits with, if its sender may see and answer that
+     */
+    public record OwnFile(FileView view, Optional<Question> question) {}
+
+    /** Finds files of this sender of a dataset. */
+    public SenderFiles(Datasets datasets, String dataset, Sender sender) {
+        this.datasets = datasets;
+        this.dataset = dataset;
+        this.sender = sender;
+    }
+
+    /** The one that changed last is first. */
+    public List<FileView> newest(Transaction transaction, int max) {
+        return query(transaction, "order by seq desc limit ?", max).stream()
+                .map(state -> FileView.of(state, datasets))
+                .toList();
+    }
+
+    /** Empty alike for a file that does not exist and for that of another sender. */
+    public Optional<OwnFile> find(Transaction transaction, String fileId) {
+        return state(transaction, fileId)
+                .map(state -> new OwnFile(
+                        FileView.of(state, datasets),
+                        state.openQuestion().filter(question -> isForSender(transaction, question))));
+    }
+
+    /** What a column of the dataset means, and whatever involves files of others, is the owner's to decide. */
+    private boolean isForSender(Transaction transaction, Question question) {
+        return switch (question.kind()) {
+            case CHARSET, HEADER, UNNAMED_FIELD, DECIMAL, DATE_ORDER, TOTAL, SECOND_TABLE, LIST, UNSEEN_ROWS, SHEET ->
+                true;
+            case COLUMN, UNIT, PERCENT, UNUSUAL, FOREIGN_ROWS -> false;
+            case SAME_ROWS -> state(transaction, question.scope()).isPresent();
+            case REPLACES ->
+                Replacing.other(question.id())
+                        .flatMap(other -> state(transaction, other.fileId())
+                                .filter(state -> state.landed().stream()
+                                        .allMatch(landed -> landed.sha256().equals(other.sha256()))))
+                        .isPresent();
+        };
+    }
+
+    private Optional<FileState> state(Transaction transaction, String fileId) {
+        return Argument.FILE_ID.accepts(fileId)
+                ? query(transaction, "and file_id = ?", fileId).stream().findFirst()
+                : Optional.empty();
+    }
+
+    private List<FileState> query(Transaction transaction, String rest, Object argument) {
+        return transaction.query(
+                OWN + rest, FileStates::read, dataset, sender.name(), sender.folder(), sender.name(), argument);
+    }
+}

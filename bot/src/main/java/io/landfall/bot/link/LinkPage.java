@@ -1,0 +1,184 @@
+package io.landfall.bot.link;
+
+import io.javalin.http.HttpStatus;
+import io.javalin.router.JavalinDefaultRoutingApi;
+import io.landfall.bot.database.Database;
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.file.FileView;
+import io.landfall.bot.file.SenderFiles.OwnFile;
+import io.landfall.bot.link.LinkView.Listed;
+import io.landfall.bot.link.LinkView.Owed;
+import io.landfall.bot.link.LinkView.Shown;
+import io.landfall.bot.receipt.Receipts;
+import io.landfall.bot.rows.RejectPages;
+import io.landfall.bot.rows.RejectsView;
+import io.landfall.bot.schedule.DeliveryGrid;
+import io.landfall.bot.sender.ContactPages;
+import io.landfall.bot.template.TemplateWorkbook;
+import io.landfall.bot.totals.KeptTotals;
+import io.landfall.bot.totals.SenderTotals;
+import io.landfall.bot.upload.SenderInbox;
+import io.landfall.bot.web.Pages;
+import io.landfall.bot.web.WebFeature;
+import io.landfall.contract.command.Verb;
+import io.landfall.contract.dataset.DatasetContract;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The page of a sender, and its template. The parameter {@code file} opens a file's result; {@code after} names a generation
+ * that was just corrected or answered, and is shown as being checked.
+ */
+public final class LinkPage implements WebFeature {
+    private static final int MAX_FILES = 50;
+
+    private final LinkGate gate;
+    private final Database database;
+    private final SenderInbox inbox;
+    private final KeptTotals totals;
+    private final Receipts receipts;
+    private final RejectPages rejects;
+    private final Clock clock;
+
+    /** What the database has for one page. */
+    private record Known(List<Owed> owed, List<Listed> files, String fileId, Optional<OwnFile> open) {}
+
+    /** Takes its parts. */
+    public LinkPage(
+            LinkGate gate,
+            Database database,
+            SenderInbox inbox,
+            KeptTotals totals,
+            Receipts receipts,
+            RejectPages rejects,
+            Clock clock) {
+        this.gate = gate;
+        this.database = database;
+        this.inbox = inbox;
+        this.totals = totals;
+        this.receipts = receipts;
+        this.rejects = rejects;
+        this.clock = clock;
+    }
+
+    @Override
+    public void addTo(JavalinDefaultRoutingApi routes) {
+        routes.before(
+                Pages.OF_SENDERS + "*",
+                context -> context.header("Referrer-Policy", "no-referrer")
+                        .header("Cache-Control", "no-store")
+                        .header("X-Robots-Tag", "noindex")
+                        .header("X-Content-Type-Options", "nosniff")
+                        .contentType("text/plain; charset=utf-8"));
+        routes.get("/send/{code}", gate.guard(this::show));
+        routes.get("/send/{code}/template", gate.guard(LinkPage::sendTemplate));
+    }
+
+    private static void sendTemplate(Visit visit) throws IOException {
+        if (!TemplateWorkbook.fits(visit.contract())) {
+            LinkGate.refuse(visit.context(), HttpStatus.CONFLICT, visit.texts().get("link.outdated"));
+            return;
+        }
+        ContactPages.sendTemplate(visit.context(), visit.contract());
+    }
+
+    private void show(Visit visit) throws IOException, InterruptedException {
+        DatasetContract contract = visit.contract();
+        Optional<SenderTotals> sums =
+                totals.of(contract, contract.overview().total()).totals();
+        Known known = database.inTurn(transaction -> read(transaction, visit, sums));
+        Pages.show(
+                visit.context(),
+                "link/page",
+                Map.of(
+                        "view",
+                        new LinkView(
+                                visit.path(),
+                                contract.title(),
+                                visit.sender().name(),
+                                known.owed(),
+                                TemplateWorkbook.fits(contract),
+                                shown(visit, known),
+                                known.files())));
+    }
+
+    private Known read(Transaction transaction, Visit visit, Optional<SenderTotals> sums) {
+        Map<String, Listed> files = new LinkedHashMap<>();
+        inbox.pending(transaction, visit.dataset(), visit.sender().name())
+                .forEach(file -> files.put(
+                        file.fileId(),
+                        Shown.working(file.fileId(), name(visit, file.path())).file()));
+        Set<String> pending = Set.copyOf(files.keySet());
+        visit.files()
+                .newest(transaction, MAX_FILES)
+                .forEach(file -> files.putIfAbsent(file.file().fileId(), listed(visit, file)));
+        String fileId = Optional.ofNullable(visit.context().queryParam("file"))
+                .or(() -> files.values().stream()
+                        .filter(file -> !Set.of("replaced", "corrected").contains(file.state()))
+                        .map(Listed::fileId)
+                        .findFirst())
+                .orElse("");
+        return new Known(
+                sums.map(known -> owed(visit, DeliveryGrid.of(transaction, visit.contract(), known, clock.instant())))
+                        .orElse(List.of()),
+                List.copyOf(files.values()),
+                fileId,
+                pending.contains(fileId) ? Optional.empty() : visit.files().find(transaction, fileId));
+    }
+
+    private List<Owed> owed(Visit visit, DeliveryGrid grid) {
+        boolean hasDeadlines = visit.contract().arrival().deliveries().isPresent();
+        return grid.next(visit.sender().name()).stream()
+                .map(delivery -> new Owed(
+                        grid.title(delivery.from(), visit.texts()),
+                        Optional.of(delivery.due()).filter(any -> hasDeadlines),
+                        hasDeadlines && !delivery.due().isAfter(clock.instant())))
+                .toList();
+    }
+
+    private Optional<Shown> shown(Visit visit, Known known) throws IOException, InterruptedException {
+        String after = visit.context().queryParam("after");
+        if (known.open().isPresent() && !known.open().get().view().file().key().equals(after)) {
+            return Optional.of(result(visit, known.open().get()));
+        }
+        // A file outside the sender's folder is no one's while it is processed again.
+        return known.files().stream()
+                .filter(file -> file.fileId().equals(known.fileId()))
+                .findFirst()
+                .map(file -> Shown.working(file.fileId(), file.name()))
+                .or(() -> Optional.ofNullable(after).map(any -> Shown.working("", "")));
+    }
+
+    private Shown result(Visit visit, OwnFile own) throws IOException, InterruptedException {
+        FileView view = own.view();
+        Listed file = listed(visit, view);
+        if (Set.of("working", "asking").contains(view.state())) {
+            return new Shown(file, view.file().key(), Optional.empty(), own.question(), Optional.empty());
+        }
+        Optional<RejectsView> rows = Optional.empty();
+        if (LinkView.hasRejects(view)) {
+            RejectPages.Listing listing = rejects.list(visit.context(), visit.request(Verb.REJECTS, view.file()), "");
+            if (listing.message().isEmpty()) {
+                return Shown.working(file.fileId(), file.name());
+            }
+            rows = listing.rows()
+                    .filter(found ->
+                            found.found().file().key().equals(view.file().key()));
+        }
+        return new Shown(
+                file, view.file().key(), Optional.of(receipts.of(view, visit.texts())), Optional.empty(), rows);
+    }
+
+    private static Listed listed(Visit visit, FileView file) {
+        return new Listed(file.file().fileId(), name(visit, file.file().name()), Receipts.outcome(file), file.since());
+    }
+
+    private static String name(Visit visit, String path) {
+        return visit.contract().senders().withinFolder(path);
+    }
+}

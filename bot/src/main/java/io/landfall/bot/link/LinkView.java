@@ -1,0 +1,80 @@
+package io.landfall.bot.link;
+
+import io.landfall.bot.file.FileView;
+import io.landfall.bot.receipt.Receipt;
+import io.landfall.bot.rows.RejectsView;
+import io.landfall.contract.reading.Question;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * All that the page of a sender shows.
+ *
+ * @param path its address; a secret
+ * @param shown the file whose result is open
+ */
+public record LinkView(
+        String path,
+        String dataset,
+        String sender,
+        List<Owed> owed,
+        boolean hasTemplate,
+        Optional<Shown> shown,
+        List<Listed> files) {
+
+    /** A period that the sender's file is missing for; without a deadline if the contract sets none. */
+    public record Owed(String period, Optional<Instant> due, boolean isLate) {}
+
+    /**
+     * A file in the list.
+     *
+     * @param state a word for styles and texts; it does not show how the file compares with others
+     */
+    public record Listed(String fileId, String name, String state, Optional<Instant> since) {}
+
+    /**
+     * What became of a file. With none of the three, it is still being checked or waits for the owner.
+     *
+     * @param key of its generation; empty while it has none
+     */
+    public record Shown(
+            Listed file,
+            String key,
+            Optional<Receipt> receipt,
+            Optional<Question> question,
+            Optional<RejectsView> rejects) {
+        static Shown working(String fileId, String name) {
+            return new Shown(
+                    new Listed(fileId, name, "working", Optional.empty()),
+                    "",
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+    }
+
+    /** Whether the page will soon show more. */
+    public boolean isChanging() {
+        return files.stream().anyMatch(file -> file.state().equals("working"))
+                || shown.filter(open -> open.file().state().equals("working")
+                                || open.file().state().equals("waiting")
+                                || open.receipt()
+                                        .filter(receipt -> !receipt.isComplete())
+                                        .isPresent())
+                        .isPresent();
+    }
+
+    /** Whether a file has rows that can be corrected now. */
+    static boolean hasRejects(FileView file) {
+        return file.hasTooManyRejects()
+                || (Set.of("partly", "empty", "unusual").contains(file.state())
+                        && file.rows().quarantined() > 0);
+    }
+
+    @Override
+    public String toString() {
+        return "LinkView";
+    }
+}

@@ -1,0 +1,17 @@
+@import io.landfall.bot.text.Texts
+@import io.landfall.contract.reading.Question
+@param Texts texts
+@param String address
+@param Question question
+<p><strong>${texts.get("link.question")}</strong></p>
+@template.questionText(texts = texts, question = question)
+<form class="${question.kind() == Question.Kind.REPLACES ? "difference" : ""}" action="${address}/answer" method="post">
+  @for(int place = 0; place < question.choices().size(); place++)
+    !{Question.Choice choice = question.choices().get(place);}
+    <div class="answer">
+      @template.choiceRows(texts = texts, choice = choice, isDifference = question.kind() == Question.Kind.REPLACES)
+      <button class="sentence${choice.value().equals(Question.REFUSE) ? " danger" : ""}" name="choice" value="${place}">${texts.said(choice.label())}</button>
+    </div>
+  @endfor
+  <p class="problem" role="alert"></p>
+</form>
