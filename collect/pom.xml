@@ -72,4 +72,26 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- The registry is laid out before this module, whose long tests start it. -->
+    <profile>
+      <id>examples</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.landfall</groupId>
+          <artifactId>landfall-registry</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

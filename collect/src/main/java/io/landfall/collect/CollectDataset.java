@@ -3,7 +3,9 @@ package io.landfall.collect;
 import io.landfall.collect.api.PollApi;
 import io.landfall.collect.handover.JobCommands;
 import io.landfall.collect.handover.Obstacle;
+import io.landfall.collect.handover.ObstacleException;
 import io.landfall.collect.http.ApiClient;
+import io.landfall.collect.topic.Brokers;
 import io.landfall.collect.topic.ReadTopic;
 import io.landfall.collect.topic.SchemaRegistry;
 import io.landfall.contract.dataset.DatasetContract;
@@ -14,7 +16,6 @@ import io.landfall.contract.text.UntrustedText;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,16 +53,9 @@ final class CollectDataset implements Runnable {
     /**
      * What all datasets are collected with.
      *
-     * @param ownBroker address of Landfall's broker
-     * @param allowed hosts in private networks that contracts may name
      * @param topics how many datasets read topics
      */
-    record Means(JobCommands job, ApiClient client, String ownBroker, Set<String> allowed, AtomicInteger topics) {
-        /** The address of a topic's broker. */
-        String broker(TopicSource source) throws IOException {
-            return ReadTopic.broker(source, ownBroker, allowed);
-        }
-    }
+    record Means(JobCommands job, ApiClient client, Brokers brokers, AtomicInteger topics) {}
 
     @Override
     public void run() {
@@ -87,7 +81,10 @@ final class CollectDataset implements Runnable {
     private void note(Exception problem) throws InterruptedException {
         failed = true;
         try {
-            obstacle.met(Message.text(UntrustedText.line(String.valueOf(problem.getMessage()), LONGEST_NOTE)));
+            obstacle.met(
+                    problem instanceof ObstacleException known
+                            ? known.coded()
+                            : Message.text(UntrustedText.line(String.valueOf(problem.getMessage()), LONGEST_NOTE)));
         } catch (IOException e) {
             LOG.debug("HDFS does not answer", e); // then others report that
         }
@@ -99,7 +96,7 @@ final class CollectDataset implements Runnable {
             new ReadTopic(
                             topic,
                             topic.registry().map(address -> new SchemaRegistry(address, means.client(), contract)),
-                            means.broker(topic),
+                            means.brokers().of(topic),
                             () -> Math.max(1, means.topics().get()),
                             hdfs,
                             contract.dataset(),

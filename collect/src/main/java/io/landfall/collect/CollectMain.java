@@ -5,12 +5,15 @@ import io.landfall.collect.handover.JobCommands;
 import io.landfall.collect.handover.Obstacle;
 import io.landfall.collect.http.ApiClient;
 import io.landfall.collect.http.ApiSecrets;
+import io.landfall.collect.login.Logins;
+import io.landfall.collect.topic.Brokers;
 import io.landfall.collect.topic.RunWindow;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.settings.InvalidSettingsException;
+import io.landfall.contract.settings.OutboundProxy;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
 import io.landfall.contract.source.TopicSource;
@@ -63,6 +66,7 @@ public final class CollectMain {
     public static void main(String[] arguments) throws InterruptedException {
         try {
             Settings settings = Settings.of(System.getenv());
+            Logins logins = Logins.of(settings.text(Setting.TOPIC_LOGINS));
             CollectMain collector = new CollectMain(
                     WebHdfsFiles.at(settings.uri(Setting.WEBHDFS), settings.uri(Setting.HDFS)),
                     new Means(
@@ -70,9 +74,11 @@ public final class CollectMain {
                             new ApiClient(
                                     settings.list(Setting.API_HOSTS),
                                     ApiSecrets.of(settings.text(Setting.API_SECRETS)),
+                                    logins,
+                                    OutboundProxy.of(settings),
                                     LONGEST_ANSWER),
-                            settings.text(Setting.KAFKA),
-                            Set.copyOf(settings.list(Setting.API_HOSTS)),
+                            new Brokers(
+                                    settings.text(Setting.KAFKA), Set.copyOf(settings.list(Setting.API_HOSTS)), logins),
                             new AtomicInteger()));
             LOG.info("collector: ready");
             collector.run();
@@ -115,8 +121,7 @@ public final class CollectMain {
                     topics++;
                     topic.window()
                             .ifPresent(window -> work.put(
-                                    each.getKey() + WINDOW,
-                                    new Work(contract.sha256(), () -> window(contract, topic))));
+                                    each.getKey() + WINDOW, new Work(contract.sha256(), () -> window(contract))));
                 }
             } catch (InvalidContractException e) {
                 LOG.warn("the contract of {} is not supported; nothing is fetched for it", each.getKey(), e);
@@ -131,9 +136,9 @@ public final class CollectMain {
         return new CollectDataset(contract, since, files.hdfs(), means, Clock.systemUTC());
     }
 
-    private Runnable window(DatasetContract contract, TopicSource topic) {
+    private Runnable window(DatasetContract contract) {
         Obstacle obstacle = new Obstacle(files.hdfs(), contract.dataset() + WINDOW, Clock.systemUTC());
-        return new RunWindow(contract, () -> means.broker(topic), obstacle);
+        return new RunWindow(contract, means.brokers(), obstacle);
     }
 
     /** What is wrong with an API no longer matters when its contract is gone. */

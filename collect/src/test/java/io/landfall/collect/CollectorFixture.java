@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.collect.handover.JobCommands;
 import io.landfall.collect.http.ApiClient;
 import io.landfall.collect.http.ApiSecrets;
+import io.landfall.collect.login.Logins;
+import io.landfall.collect.topic.Brokers;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventType;
@@ -28,6 +30,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -52,11 +55,14 @@ public abstract class CollectorFixture {
     @SuppressWarnings("NullAway.Init") // set by the extension
     protected static KafkaBroker broker;
 
+    @SuppressWarnings("NullAway.Init") // set by the extension
+    protected static SharedBroker shared;
+
     @RegisterExtension
-    static final BeforeAllCallback STARTS_BROKER = context -> broker = context.getRoot()
-            .getStore(ExtensionContext.Namespace.GLOBAL)
-            .computeIfAbsent(SharedBroker.class)
-            .broker();
+    static final BeforeAllCallback STARTS_BROKER = context -> {
+        shared = context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).computeIfAbsent(SharedBroker.class);
+        broker = shared.broker();
+    };
 
     /** Also the name of the test's topic. */
     protected final String dataset = "rows-" + UUID.randomUUID();
@@ -78,7 +84,8 @@ public abstract class CollectorFixture {
         files = new FolderAsHdfs(folder);
         hdfs = files.client();
         api = new TestingApi();
-        client = new ApiClient(List.of(api.host()), ApiSecrets.of(""), TIMEOUT);
+        client = new ApiClient(
+                List.of(api.host()), ApiSecrets.of("key@127.0.0.1=12ab34"), Logins.of(""), Optional.empty(), TIMEOUT);
         job = JobCommands.on(broker.address());
         commands = new KafkaConsumer<>(
                 Map.of("bootstrap.servers", broker.address(), "auto.offset.reset", "earliest", "fetch.max.wait.ms", 20),
@@ -129,8 +136,11 @@ public abstract class CollectorFixture {
 
     /** Collects in the background, as the collector's process does. */
     protected final void collect(DatasetContract contract) {
-        CollectDataset.Means means =
-                new CollectDataset.Means(job, client, broker.address(), Set.of(), new AtomicInteger(1));
+        collect(contract, new Brokers(broker.address(), Set.of(), Logins.of("")));
+    }
+
+    protected final void collect(DatasetContract contract, Brokers brokers) {
+        CollectDataset.Means means = new CollectDataset.Means(job, client, brokers, new AtomicInteger(1));
         start(new CollectDataset(contract, Instant.EPOCH, hdfs, means, Clock.systemUTC()));
     }
 
@@ -209,5 +219,15 @@ public abstract class CollectorFixture {
         StringBuilder seen = new StringBuilder();
         await(() -> !seen.append(note()).isEmpty());
         return seen.toString();
+    }
+
+    /** The texts of all warnings about sources. */
+    protected final List<String> warnings() throws Exception {
+        List<String> texts = new ArrayList<>();
+        for (String name : names(Layout.SOURCE_WARNINGS)) {
+            texts.add(Json.read(hdfs.bytes(Layout.SOURCE_WARNINGS + "/" + name).orElseThrow(), Message.class)
+                    .english());
+        }
+        return texts;
     }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 public final class TestingApi implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, List<String>> replies = new HashMap<>();
+    private final Map<String, String> links = new HashMap<>();
     private final List<String> requests = new ArrayList<>();
 
     TestingApi() throws IOException {
@@ -32,6 +33,11 @@ public final class TestingApi implements AutoCloseable {
         replies.put(path, new ArrayList<>(List.of(next)));
     }
 
+    /** Sets the {@code Link} header of a path. */
+    public synchronized void link(String path, String header) {
+        links.put(path, header);
+    }
+
     /** The requests since the last call. */
     public synchronized List<String> takeRequests() {
         List<String> taken = List.copyOf(requests);
@@ -45,6 +51,9 @@ public final class TestingApi implements AutoCloseable {
         List<String> next = replies.getOrDefault(path, List.of("200 [\"" + path + "\"]"));
         String[] reply = (next.size() > 1 ? next.remove(0) : next.get(0)).split(" ", 2);
         byte[] body = reply[1].getBytes(StandardCharsets.UTF_8);
+        if (links.containsKey(path)) {
+            exchange.getResponseHeaders().set("Link", links.get(path));
+        }
         exchange.sendResponseHeaders(Integer.parseInt(reply[0]), body.length);
         exchange.getResponseBody().write(body);
         exchange.close();

@@ -30,6 +30,9 @@ public final class ServiceText {
 
     /** A mark and a word. */
     public static String standing(String name, ServiceState state, Texts texts) {
+        if (name.equals("sources")) {
+            return texts.get(state == ServiceState.RUNNING ? "alarm.sources.RUNNING" : "alarm.sources.FAILING");
+        }
         String kind = name.startsWith(FILES) ? "files." : SPACES.contains(name) ? "space." : "";
         return texts.get("alarm." + kind + state.name());
     }

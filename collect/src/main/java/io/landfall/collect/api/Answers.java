@@ -7,6 +7,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.source.ApiRequest;
 import io.landfall.contract.source.ApiSource;
 import io.landfall.contract.source.CollectedInput;
+import io.landfall.contract.source.Paging;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -145,7 +146,12 @@ final class Answers {
     }
 
     private static String asked(ApiRequest request) {
-        return FileRef.idOf("request", request.address());
+        String pages = request.paging()
+                .filter(paging -> paging.follow() != Paging.Follow.NONE)
+                .map(paging ->
+                        String.join(" ", "", paging.follow().name(), paging.field(), paging.parameter(), paging.more()))
+                .orElse("");
+        return FileRef.idOf("request", request.address() + pages);
     }
 
     private static LocalDate day(Instant time) {

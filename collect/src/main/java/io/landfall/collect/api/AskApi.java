@@ -1,11 +1,13 @@
 package io.landfall.collect.api;
 
 import io.landfall.collect.handover.Obstacle;
+import io.landfall.collect.handover.ObstacleException;
 import io.landfall.collect.http.ApiAnswer;
 import io.landfall.collect.http.ApiAnswer.Content;
 import io.landfall.collect.http.ApiAnswer.Later;
 import io.landfall.collect.http.ApiAnswer.Refused;
 import io.landfall.collect.http.ApiClient;
+import io.landfall.collect.paging.FollowPages;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.schedule.SteadyTime;
 import io.landfall.contract.source.ApiRequest;
@@ -27,6 +29,7 @@ final class AskApi {
 
     private final ApiClient client;
     private final boolean json;
+    private final FollowPages pages;
     private final Answers answers;
     private final Obstacle obstacle;
 
@@ -38,9 +41,10 @@ final class AskApi {
      *
      * @param json whether its answers must be JSON
      */
-    AskApi(ApiClient client, boolean json, Answers answers, Obstacle obstacle) {
+    AskApi(ApiClient client, boolean json, FollowPages pages, Answers answers, Obstacle obstacle) {
         this.client = client;
         this.json = json;
+        this.pages = pages;
         this.answers = answers;
         this.obstacle = obstacle;
     }
@@ -56,20 +60,29 @@ final class AskApi {
         if (answers.has(request, since)) {
             return true;
         }
+        try {
+            answers.keep(request, pages.answer(request, this::page));
+            unanswered.remove(request.name());
+        } catch (ObstacleException e) {
+            LOG.warn("{} has no answer: {}", request.name(), e.getMessage());
+            unanswered.put(request.name(), e.coded());
+        }
+        updateNote();
+        return !unanswered.containsKey(request.name());
+    }
+
+    private Content page(ApiRequest request) throws IOException, InterruptedException {
         Duration pause = FIRST_PAUSE;
-        for (int tries = 1; tries <= MOST_TRIES; tries++) {
+        for (int tries = 1; ; tries++) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException("stopped between two requests");
+            }
             ApiAnswer answer = client.get(request, json);
             if (answer instanceof Content content) {
-                answers.keep(request, content.bytes());
-                unanswered.remove(request.name());
-                updateNote();
-                return true;
+                return content;
             }
             if (answer instanceof Refused refused) {
-                LOG.warn("{} is refused: {}", request.name(), refused.why());
-                unanswered.put(request.name(), refused.why());
-                updateNote();
-                return false;
+                throw new ObstacleException(refused.why());
             }
             Later later = (Later) answer;
             LOG.info("{} has no answer yet: {}", request.name(), later.why());
@@ -82,9 +95,11 @@ final class AskApi {
                 answers.handOver();
             }
             rest(wait);
+            if (tries == MOST_TRIES) {
+                throw new ObstacleException(later.why());
+            }
             pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
         }
-        return false;
     }
 
     /** Waits, and lets people know why. */

@@ -2,7 +2,9 @@ package io.landfall.collect.api;
 
 import io.landfall.collect.handover.JobCommands;
 import io.landfall.collect.handover.Obstacle;
+import io.landfall.collect.handover.SourceWarnings;
 import io.landfall.collect.http.ApiClient;
+import io.landfall.collect.paging.FollowPages;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.hdfs.WebHdfs;
@@ -43,7 +45,9 @@ public final class PollApi {
             throws IOException, InterruptedException {
         this.source = (ApiSource) contract.arrival().source().orElseThrow();
         this.answers = Answers.read(hdfs, contract.dataset(), source.period().isPresent(), job, since, clock);
-        this.api = new AskApi(client, contract.format() == FileFormat.JSON_ARRAY, answers, obstacle);
+        FollowPages pages = new FollowPages(contract, new SourceWarnings(hdfs, contract.dataset()));
+        pages.begin();
+        this.api = new AskApi(client, contract.format() == FileFormat.JSON_ARRAY, pages, answers, obstacle);
         this.orders = new FetchOrders(hdfs, contract.dataset(), source, answers, api, clock);
         this.obstacle = obstacle;
         this.clock = clock;

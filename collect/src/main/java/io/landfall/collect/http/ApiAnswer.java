@@ -2,12 +2,17 @@ package io.landfall.collect.http;
 
 import io.landfall.contract.message.Message;
 import java.time.Duration;
+import java.util.Optional;
 
 /** What came of a request to an API. */
 public sealed interface ApiAnswer {
-    /** The API has answered. */
+    /**
+     * The API has answered.
+     *
+     * @param next the next page by its {@code Link} header
+     */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Content(byte[] bytes) implements ApiAnswer {}
+    record Content(byte[] bytes, Optional<String> next) implements ApiAnswer {}
 
     /**
      * It may answer later.
@@ -23,7 +28,7 @@ public sealed interface ApiAnswer {
      */
     record Refused(int status, Message why) implements ApiAnswer {
         /** Refuses without an answer. */
-        Refused(Message why) {
+        public Refused(Message why) {
             this(0, why);
         }
     }

@@ -5,8 +5,11 @@ import io.landfall.collect.http.ApiAnswer.Later;
 import io.landfall.collect.http.ApiAnswer.Refused;
 import io.landfall.collect.http.ApiSecrets.NoSecretException;
 import io.landfall.collect.http.PublicAddresses.NotPublicException;
+import io.landfall.collect.login.Login;
+import io.landfall.collect.login.Logins;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
+import io.landfall.contract.settings.OutboundProxy;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.source.ApiRequest;
 import java.io.ByteArrayOutputStream;
@@ -14,12 +17,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
@@ -30,20 +36,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.apache.hc.client5.http.DnsResolver;
-import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
-import org.apache.hc.client5.http.config.ConnectionConfig;
-import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
-import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpHeaders;
-import org.apache.hc.core5.http.config.Http1Config;
-import org.apache.hc.core5.util.Timeout;
 
 /**
  * Asks APIs. It reaches hosts on the internet and those that the admin allows, on every step of a redirection. Answers are
@@ -52,18 +49,13 @@ import org.apache.hc.core5.util.Timeout;
 public final class ApiClient implements AutoCloseable {
     private static final int LONGEST_ANSWER = 16 << 20;
     private static final int LONGEST_ERROR = 16 << 10;
-    private static final int LONGEST_HEADER = 64 << 10;
-    private static final int MOST_HEADERS = 500;
-
-    /** Each dataset has one at most. */
-    private static final int MOST_CONNECTIONS = 10_000;
 
     private static final int MOST_REDIRECTIONS = 5;
     private static final Message UNSAFE = Message.of("collect.unsafe").with("setting", Setting.API_HOSTS.variable());
     private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
 
-    private final CloseableHttpClient anywhere;
-    private final CloseableHttpClient publicOnly;
+    private final Routes routes;
+    private final Logins logins;
     private final Set<String> allowed;
     private final ApiSecrets secrets;
     private final Duration patience;
@@ -73,11 +65,17 @@ public final class ApiClient implements AutoCloseable {
      * Opens a client.
      *
      * @param allowed hosts in private networks, as {@code host:port}
+     * @param logins at schema registries
      * @param patience how long an answer may take
      */
-    public ApiClient(Collection<String> allowed, ApiSecrets secrets, Duration patience) {
-        this.anywhere = client(SystemDefaultDnsResolver.INSTANCE, patience);
-        this.publicOnly = client(new PublicAddresses(), patience);
+    public ApiClient(
+            Collection<String> allowed,
+            ApiSecrets secrets,
+            Logins logins,
+            Optional<OutboundProxy> proxy,
+            Duration patience) {
+        this.routes = new Routes(proxy, patience.dividedBy(2));
+        this.logins = logins;
         this.allowed =
                 allowed.stream().map(host -> host.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
         this.secrets = secrets;
@@ -88,31 +86,6 @@ public final class ApiClient implements AutoCloseable {
         Thread thread = new Thread(work, "end slow answers");
         thread.setDaemon(true);
         return thread;
-    }
-
-    private static CloseableHttpClient client(DnsResolver resolver, Duration patience) {
-        Timeout timeout = Timeout.of(patience.dividedBy(2));
-        return HttpClients.custom()
-                .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
-                        .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
-                                .http1Config(Http1Config.custom()
-                                        .setMaxLineLength(LONGEST_HEADER)
-                                        .setMaxHeaderCount(MOST_HEADERS)
-                                        .build())
-                                .build())
-                        .setMaxConnTotal(MOST_CONNECTIONS)
-                        .setMaxConnPerRoute(MOST_CONNECTIONS)
-                        .setDnsResolver(resolver)
-                        .setDefaultConnectionConfig(ConnectionConfig.custom()
-                                .setConnectTimeout(timeout)
-                                .setSocketTimeout(timeout)
-                                .build())
-                        .build())
-                .setUserAgent("Landfall")
-                .disableRedirectHandling()
-                .disableAutomaticRetries()
-                .disableCookieManagement()
-                .build();
     }
 
     /** An answer, or the address where it is. */
@@ -128,7 +101,15 @@ public final class ApiClient implements AutoCloseable {
      * @param json whether the answer must be JSON
      */
     public ApiAnswer get(ApiRequest request, boolean json) {
-        ApiAnswer answer = ask(request, json);
+        return withoutSecrets(ask(request, json, false));
+    }
+
+    /** Sends a request to a schema registry, with the admin's login for its host. Requests for rows never get that login. */
+    public ApiAnswer getFromRegistry(String address) {
+        return withoutSecrets(ask(new ApiRequest("schema", LocalDate.EPOCH, true, address, Map.of()), false, true));
+    }
+
+    private ApiAnswer withoutSecrets(ApiAnswer answer) {
         if (answer instanceof Refused refused) {
             return new Refused(refused.status(), refused.why().mapTexts(secrets::hidden));
         }
@@ -137,7 +118,7 @@ public final class ApiClient implements AutoCloseable {
                 : answer;
     }
 
-    private ApiAnswer ask(ApiRequest request, boolean json) {
+    private ApiAnswer ask(ApiRequest request, boolean json, boolean logsIn) {
         String host = "";
         try {
             String first = request.address().replaceFirst("(?s)^https?://([^/?]+).*", "$1");
@@ -153,7 +134,8 @@ public final class ApiClient implements AutoCloseable {
             for (int steps = 0; steps <= MOST_REDIRECTIONS; steps++) {
                 boolean toFirst = first.equalsIgnoreCase(address.getRawAuthority())
                         && (steps == 0 || String.valueOf(address.getScheme()).equals("https"));
-                Step step = send(address, toFirst ? request.headers() : Map.of(), host);
+                Optional<Login> login = logsIn && toFirst ? logins.at(hostAndPort(address)) : Optional.empty();
+                Step step = send(address, toFirst ? request.headers() : Map.of(), host, login);
                 if (step.next().isEmpty()) {
                     Optional<ApiAnswer> problem = json && step.answer() instanceof Content content
                             ? ErrorText.ofJson(content.bytes())
@@ -180,40 +162,75 @@ public final class ApiClient implements AutoCloseable {
             return new Later(
                     Duration.ZERO,
                     Message.of("collect.no-answer")
-                            .with("host", host)
+                            .with("host", named(host))
                             .with(
                                     "error",
                                     ErrorText.of(String.valueOf(e.getMessage()).getBytes(StandardCharsets.UTF_8))));
         }
     }
 
-    /** Whether the admin has listed the host. */
-    private boolean isAllowed(URI address) {
-        int port =
-                address.getPort() > 0 ? address.getPort() : address.getScheme().equals("https") ? 443 : 80;
-        return allowed.contains((address.getHost() + ":" + port).toLowerCase(Locale.ROOT));
+    private Message named(String host) {
+        return routes.proxyFor(host)
+                .map(proxy ->
+                        Message.of("collect.through-proxy").with("what", host).with("proxy", proxy.toString()))
+                .orElse(Message.text(host));
     }
 
-    private Step send(URI address, Map<String, String> headers, String host) throws IOException, NoSecretException {
+    /** Whether the admin has listed the host. */
+    private boolean isAllowed(URI address) {
+        return allowed.contains(hostAndPort(address));
+    }
+
+    private static String hostAndPort(URI address) {
+        int port =
+                address.getPort() > 0 ? address.getPort() : address.getScheme().equals("https") ? 443 : 80;
+        return (address.getHost() + ":" + port).toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Whether a host may be left to the proxy, which resolves its name once more. If the name then leads to a private
+     * server, that server's certificate does not match; plain HTTP has no such proof.
+     */
+    private static boolean isProvenPublic(URI address) throws NotPublicException {
+        try {
+            new PublicAddresses().resolve(address.getHost());
+            return address.getScheme().equals("https");
+        } catch (NotPublicException e) {
+            throw e;
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+
+    private Step send(URI address, Map<String, String> headers, String host, Optional<Login> login)
+            throws IOException, NoSecretException {
         HttpGet get = new HttpGet(address);
         for (Map.Entry<String, String> header : headers.entrySet()) {
             get.setHeader(header.getKey(), secrets.fill(header.getValue(), host, secret -> secret));
         }
         boolean isAllowed = isAllowed(address);
-        boolean hasSecrets = headers.values().stream().anyMatch(ApiSecrets::isIn);
+        login.flatMap(Login::authorization).ifPresent(value -> get.setHeader(HttpHeaders.AUTHORIZATION, value));
+        boolean hasSecrets = login.isPresent() || headers.values().stream().anyMatch(ApiSecrets::isIn);
         if (hasSecrets && !isAllowed && !address.getScheme().equals("https")) {
             return Step.of(new Refused(UNSAFE));
+        }
+        boolean listed = isAllowed || login.isPresent();
+        Optional<OutboundProxy> proxy = routes.proxyFor(address.getHost());
+        if (proxy.isPresent() && !listed && !isProvenPublic(address)) {
+            return Step.of(new Refused(Message.of("collect.unchecked-host")
+                    .with("host", hostAndPort(address))
+                    .with("setting", Setting.API_HOSTS.variable())));
         }
         // Ends an answer that goes on for ever, in its headers, its body, or what is left of that when enough is read.
         ScheduledFuture<?> end = watch.schedule(get::cancel, patience.toMillis(), TimeUnit.MILLISECONDS);
         try {
-            return (isAllowed ? anywhere : publicOnly).execute(get, response -> read(get, response));
+            return routes.to(address.getHost(), listed, login).execute(get, response -> read(get, response, proxy));
         } finally {
             end.cancel(false);
         }
     }
 
-    private Step read(HttpGet get, ClassicHttpResponse response) throws IOException {
+    private Step read(HttpGet get, ClassicHttpResponse response, Optional<OutboundProxy> proxy) throws IOException {
         int status = response.getCode();
         if (status >= 300 && status < 400 && response.getFirstHeader(HttpHeaders.LOCATION) != null) {
             return new Step(
@@ -227,14 +244,25 @@ public final class ApiClient implements AutoCloseable {
             return Step.of(
                     body.length > limit
                             ? new Refused(Message.of("collect.long-answer").with("megabytes", limit >> 20))
-                            : new Content(body));
+                            : new Content(body, nextLink(response)));
         }
         String text = ErrorText.of(body);
         Message why = Message.of("collect.status")
                 .with("status", status)
                 .with("cause", Phrases.cause(Message.text(text).ifAny()));
+        if (proxy.isPresent()) {
+            why = Message.of("collect.through-proxy")
+                    .with("what", why)
+                    .with("proxy", proxy.get().toString());
+        }
         boolean later = status >= 500 || status == 408 || status == 425 || status == 429;
         return Step.of(later ? new Later(pause(response), why) : new Refused(status, why));
+    }
+
+    private static Optional<String> nextLink(ClassicHttpResponse response) {
+        return Arrays.stream(response.getHeaders(HttpHeaders.LINK))
+                .flatMap(header -> LinkHeader.next(String.valueOf(header.getValue())).stream())
+                .findFirst();
     }
 
     /** The body, or one byte more than the limit. */
@@ -285,7 +313,6 @@ public final class ApiClient implements AutoCloseable {
     @Override
     public void close() throws IOException {
         watch.shutdownNow();
-        anywhere.close();
-        publicOnly.close();
+        routes.close();
     }
 }

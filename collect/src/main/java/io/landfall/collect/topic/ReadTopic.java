@@ -3,12 +3,13 @@ package io.landfall.collect.topic;
 import io.landfall.collect.handover.HandOver;
 import io.landfall.collect.handover.JobCommands;
 import io.landfall.collect.handover.Obstacle;
+import io.landfall.collect.handover.ObstacleException;
+import io.landfall.collect.handover.SourceWarnings;
 import io.landfall.collect.topic.MessageRange.Read;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.schedule.SteadyTime;
-import io.landfall.contract.settings.Setting;
 import io.landfall.contract.source.CollectedInput;
 import io.landfall.contract.source.TopicSource;
 import java.io.IOException;
@@ -29,20 +30,19 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads the messages of a topic. Which offsets were read is known from the inputs that were handed over, and from nothing else:
  * after a failure reading goes on behind them.
  */
 public final class ReadTopic {
-    private static final Logger LOG = LoggerFactory.getLogger(ReadTopic.class);
+
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(30);
     /** Those who make a topic may come after its contract. */
@@ -55,10 +55,11 @@ public final class ReadTopic {
 
     private final TopicSource source;
     private final Optional<SchemaRegistry> registry;
-    private final String broker;
+    private final Broker broker;
     private final IntSupplier topics;
     private final Clock clock;
     private final Obstacle obstacle;
+    private final SourceWarnings warnings;
     private final HandOver handOver;
     private final Optional<DecodeOrders> decodeOrders;
     private final TopicIdentity identity;
@@ -69,18 +70,18 @@ public final class ReadTopic {
     private final Instant begun;
     private Instant openSince = Instant.MAX;
     private long openBytes;
+    private boolean sawDeletion;
 
     /**
      * Reads for a dataset.
      *
      * @param registry for messages in Avro
-     * @param broker the address of the topic's broker
      * @param topics how many topics are read at the same time
      */
     public ReadTopic(
             TopicSource source,
             Optional<SchemaRegistry> registry,
-            String broker,
+            Broker broker,
             IntSupplier topics,
             WebHdfs hdfs,
             String dataset,
@@ -94,27 +95,10 @@ public final class ReadTopic {
         this.clock = clock;
         this.begun = SteadyTime.now();
         this.obstacle = obstacle;
+        this.warnings = new SourceWarnings(hdfs, dataset);
         this.handOver = new HandOver(hdfs, dataset, job, clock, this::remembered);
         this.decodeOrders = registry.map(schemas -> new DecodeOrders(hdfs, dataset, schemas, handOver));
         this.identity = new TopicIdentity(hdfs, dataset, broker, source.topic());
-    }
-
-    /**
-     * The address of a broker that a contract names.
-     *
-     * @param own Landfall's own
-     * @param allowed those that the admin has listed
-     * @throws IOException if it is none of them
-     */
-    public static String broker(TopicSource source, String own, Set<String> allowed) throws IOException {
-        if (source.broker().equals(TopicSource.OWN)) {
-            return own;
-        }
-        if (!allowed.contains(source.broker())) {
-            throw new IOException("the broker " + source.broker() + " is not allowed; the admin adds it to "
-                    + Setting.API_HOSTS.variable());
-        }
-        return source.broker();
     }
 
     private Collection<CollectedInput> remembered() {
@@ -136,9 +120,8 @@ public final class ReadTopic {
         for (String unfinished : found.others()) {
             handOver.remove(unfinished); // its messages are read again
         }
-        Map<String, Object> settings = Map.of(
-                ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
-                broker,
+        Map<String, Object> settings = broker.properties();
+        settings.putAll(Map.of(
                 ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
                 "none",
                 ConsumerConfig.ISOLATION_LEVEL_CONFIG,
@@ -150,23 +133,23 @@ public final class ReadTopic {
                 ConsumerConfig.RECEIVE_BUFFER_CONFIG,
                 -1, // the operating system adapts it
                 ConsumerConfig.FETCH_MAX_BYTES_CONFIG,
-                Math.max(1 << 20, (16 << 20) / topics.getAsInt()));
+                Math.max(1 << 20, (16 << 20) / topics.getAsInt())));
         try (Consumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             Instant nextLook = Instant.MIN;
             while (true) {
                 if (!SteadyTime.now().isBefore(nextLook)) {
                     nextLook = SteadyTime.now().plus(assign(consumer) ? BETWEEN_LOOKS : Duration.ofSeconds(2));
+                    keepPositions(consumer);
                 }
                 if (consumer.assignment().isEmpty()) {
                     Thread.sleep(POLL.toMillis());
-                } else {
-                    for (ConsumerRecord<byte[], byte[]> message : consumer.poll(POLL)) {
-                        take(message);
-                    }
+                } else if (!poll(consumer)) {
+                    nextLook = Instant.MIN;
                 }
                 if (isDue()) {
                     closeRanges();
+                    keepPositions(consumer);
                 }
                 if (decodeOrders.isPresent()) {
                     decodeOrders.get().carryOutIfDue();
@@ -178,9 +161,37 @@ public final class ReadTopic {
             Thread.interrupted();
             throw new InterruptedException("stopped while Kafka was asked");
         } catch (KafkaException e) {
-            obstacle.met(Message.of("collect.kafka-down").with("broker", broker));
-            throw new IOException("Kafka at " + broker + " does not answer: " + e.getMessage(), e);
+            throw new ObstacleException(KafkaProblem.of(e, source, broker.address()), e);
         }
+    }
+
+    /** Takes the next messages; false if the broker no longer has them, so that the partitions must be assigned anew. */
+    private boolean poll(Consumer<byte[], byte[]> consumer) throws IOException, InterruptedException {
+        try {
+            for (ConsumerRecord<byte[], byte[]> message : consumer.poll(POLL)) {
+                take(message);
+            }
+            return true;
+        } catch (OffsetOutOfRangeException e) {
+            closeRanges();
+            consumer.unsubscribe();
+            return false;
+        }
+    }
+
+    /**
+     * Notes how far partitions were read beyond their last message. Offsets without messages, such as the markers of
+     * transactions, are then no gap when they expire, and a partition that was empty can have one.
+     */
+    private void keepPositions(Consumer<byte[], byte[]> consumer) throws IOException, InterruptedException {
+        for (TopicPartition partition : consumer.assignment()) {
+            long position = consumer.position(partition);
+            if (!open.containsKey(partition.partition())
+                    && (position > next(partition) || !newest.containsKey(key(partition.partition())))) {
+                begin(partition.partition(), position);
+            }
+        }
+        handOver.close();
     }
 
     /** Takes new partitions; false if there is no such topic. */
@@ -207,7 +218,7 @@ public final class ReadTopic {
             return true;
         }
         boolean isFirst = all.stream().noneMatch(partition -> newest.containsKey(key(partition.partition())));
-        if (isFirst) {
+        if (all.stream().allMatch(partition -> next(partition) == 0)) {
             identity.forget();
         }
         if (identity.hasChanged()) {
@@ -233,11 +244,13 @@ public final class ReadTopic {
             long first = begins.getOrDefault(partition, 0L);
             if (!before.contains(partition)) {
                 if (newest.containsKey(key(partition.partition())) && next(partition) < first) {
-                    LOG.warn(
-                            "the messages {} to {} of {} were deleted before they were read",
-                            next(partition),
-                            first,
-                            partition);
+                    warnings.once(
+                            "gap " + partition + " " + next(partition) + " " + first,
+                            Message.of("collect.gap")
+                                    .with("topic", source.topic())
+                                    .with("partition", partition.partition())
+                                    .with("first", next(partition))
+                                    .with("last", first - 1));
                 }
                 consumer.seek(partition, Math.max(first, next(partition)));
             }
@@ -272,9 +285,16 @@ public final class ReadTopic {
     }
 
     private void take(ConsumerRecord<byte[], byte[]> message) throws IOException, InterruptedException {
+        if (!sawDeletion && message.value() == null && message.key() != null) {
+            warnings.once(
+                    "deletions " + source.topic(),
+                    Message.of("collect.deletions").with("topic", source.topic()));
+            sawDeletion = true;
+        }
+        Optional<SchemaId> named = SchemaId.in(message.headers());
         byte[] text = registry.isPresent()
-                ? registry.get().json(message.value())
-                : SchemaRegistry.withoutRegistry(message.value());
+                ? registry.get().json(message.value(), named)
+                : SchemaRegistry.withoutRegistry(message.value(), named);
         MessageRange range = open.get(message.partition());
         if (range != null && !range.takes(message.offset())) {
             closeRanges();

@@ -1,12 +1,16 @@
 package io.landfall.collect.topic;
 
 import io.landfall.collect.handover.Obstacle;
+import io.landfall.collect.login.Login;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.Setting;
+import io.landfall.contract.source.TopicSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,19 +32,12 @@ public final class RunWindow implements Runnable {
     private static final long LONG_RUN_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final DatasetContract contract;
-    private final Broker broker;
+    private final Brokers brokers;
     private final Obstacle obstacle;
 
-    /** Where the topic is. */
-    @FunctionalInterface
-    public interface Broker {
-        /** Its address, or an exception that says why it must not be asked. */
-        String address() throws IOException;
-    }
-
-    public RunWindow(DatasetContract contract, Broker broker, Obstacle obstacle) {
+    public RunWindow(DatasetContract contract, Brokers brokers, Obstacle obstacle) {
         this.contract = contract;
-        this.broker = broker;
+        this.brokers = brokers;
         this.obstacle = obstacle;
     }
 
@@ -85,17 +82,24 @@ public final class RunWindow implements Runnable {
         if (options == null) {
             throw new IOException("the collector was started without " + OPTIONS);
         }
+        Broker broker = brokers.of((TopicSource) contract.arrival().source().orElseThrow());
         ProcessBuilder builder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "@" + options,
                         MAIN,
                         contract.dataset(),
                         contract.sha256(),
-                        broker.address())
+                        broker.address(),
+                        "--login-on-stdin")
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT);
         builder.environment().keySet().retainAll(INHERITED); // there may be secrets in others
-        return builder.start();
+        Process process = builder.start();
+        // Other programs can see arguments and variables. The stream stays open: the process ends with it.
+        process.getOutputStream()
+                .write(Json.bytes(broker.login().map(Login::forKafka).orElse(Map.of())));
+        process.getOutputStream().flush();
+        return process;
     }
 
     private void passed() throws InterruptedException {

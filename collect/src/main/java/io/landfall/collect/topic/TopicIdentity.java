@@ -11,17 +11,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.TopicDescription;
 
 /** Distinguishes a topic from a later one with its name, in which the same offsets are other messages. */
 final class TopicIdentity {
     private final WebHdfs hdfs;
     private final String path;
-    private final String broker;
+    private final Broker broker;
     private final String topic;
 
-    TopicIdentity(WebHdfs hdfs, String dataset, String broker, String topic) {
+    TopicIdentity(WebHdfs hdfs, String dataset, Broker broker, String topic) {
         this.hdfs = hdfs;
         this.path = Layout.TOPIC_IDS + "/" + dataset + "/" + topic + ".id";
         this.broker = broker;
@@ -44,13 +43,13 @@ final class TopicIdentity {
     }
 
     private String id() throws IOException, InterruptedException {
-        Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, broker));
+        Admin admin = Admin.create(broker.properties());
         try {
             Map<String, TopicDescription> topics =
                     admin.describeTopics(List.of(topic)).allTopicNames().get();
             return Objects.requireNonNull(topics.get(topic)).topicId().toString();
         } catch (ExecutionException e) {
-            throw new IOException("Kafka at " + broker + " does not describe the topic " + topic, e);
+            throw new IOException("Kafka at " + broker.address() + " does not describe the topic " + topic, e);
         } finally {
             admin.close(Duration.ZERO);
         }

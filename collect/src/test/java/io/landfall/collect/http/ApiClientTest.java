@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.landfall.collect.http.ApiAnswer.Content;
 import io.landfall.collect.http.ApiAnswer.Later;
 import io.landfall.collect.http.ApiAnswer.Refused;
+import io.landfall.collect.login.Logins;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.source.ApiRequest;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +48,12 @@ class ApiClientTest {
     }
 
     private ApiClient client() {
-        return new ApiClient(List.of(host), ApiSecrets.of("key@127.0.0.1=a b&c"), Duration.ofSeconds(20));
+        return new ApiClient(
+                List.of(host),
+                ApiSecrets.of("key@127.0.0.1=a b&c"),
+                Logins.of(""),
+                Optional.empty(),
+                Duration.ofSeconds(20));
     }
 
     private void path(String path, int status, Map<String, String> headers, String body) {
@@ -141,7 +148,8 @@ class ApiClientTest {
     void reachesNoPrivateHostThatTheAdminHasNotAllowed(String name) throws IOException {
         path("/", 200, Map.of(), "{}");
         int port = server.getAddress().getPort();
-        try (ApiClient client = new ApiClient(List.of("127.0.0.1:1"), ApiSecrets.of(""), Duration.ofSeconds(20))) {
+        try (ApiClient client = new ApiClient(
+                List.of("127.0.0.1:1"), ApiSecrets.of(""), Logins.of(""), Optional.empty(), Duration.ofSeconds(20))) {
             assertThat(client.get(request("http://" + name + ":" + port + "/", Map.of()), true))
                     .isInstanceOfSatisfying(
                             Refused.class,

@@ -36,7 +36,7 @@ class DecodeOrdersTest extends CollectorFixture {
     @BeforeEach
     void rejectAMessageAndOrderItsDecoding() throws Exception {
         MessageRange range = new MessageRange(0);
-        range.add(0, SchemaRegistry.withoutRegistry(MESSAGE));
+        range.add(0, SchemaRegistry.withoutRegistry(MESSAGE, Optional.empty()));
         RawCopy copy = RawCopy.single("raw");
         hdfs.write(copy.path(), range.content());
         UnitRef unit = UnitRef.of(generation(1));

@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.collect.CollectorFixture;
 import io.landfall.collect.handover.Obstacle;
+import io.landfall.collect.login.Logins;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.Layout;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
@@ -130,8 +134,81 @@ class ReadTopicTest extends CollectorFixture {
     void reportsAWindowWhoseProcessDoesNotStart() throws Exception {
         DatasetContract contract = contract("type: kafka, host: landfall", "topic: " + dataset);
 
-        start(new RunWindow(contract, broker::address, new Obstacle(hdfs, dataset, Clock.systemUTC())));
+        start(new RunWindow(
+                contract,
+                new Brokers(broker.address(), Set.of(), Logins.of("")),
+                new Obstacle(hdfs, dataset, Clock.systemUTC())));
 
         assertThat(awaitNote()).contains("can't make figures", "landfall.windowJob");
+    }
+
+    private void deleteBefore(long offset) throws Exception {
+        try (Admin admin = admin()) {
+            admin.deleteRecords(Map.of(new TopicPartition(dataset, 0), RecordsToDelete.beforeOffset(offset)))
+                    .all()
+                    .get();
+        }
+    }
+
+    private KafkaProducer<String, String> transactional() {
+        KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", broker.address(), "transactional.id", dataset),
+                new StringSerializer(),
+                new StringSerializer());
+        producer.initTransactions();
+        producer.beginTransaction();
+        return producer;
+    }
+
+    @Test
+    void warnsOfMessagesThatExpiredUnreadAndOfDeletedKeys() throws Exception {
+        create(1);
+        send(0, "[0]");
+        deleteBefore(1); // before the contract, so it is not missing
+        read(true);
+        awaitStart();
+        stop();
+        send(0, "[1]", "[2]", "[3]", "", "");
+        deleteBefore(3);
+        read(true);
+
+        assertThat(land(1)).containsExactly("topic:/0/3-5=[3]\n\n\n");
+        assertThat(warnings())
+                .satisfiesExactlyInAnyOrder(
+                        gap -> assertThat(gap).contains("deleted the offsets 1 to 2 of " + dataset + ", partition 0"),
+                        deletions -> assertThat(deletions).contains("does not apply deletions"));
+    }
+
+    @Test
+    void goesOnBehindMessagesThatExpireWhileItReads() throws Exception {
+        create(1);
+        read(true);
+        awaitStart();
+        try (KafkaProducer<String, String> producer = transactional()) {
+            producer.send(new ProducerRecord<>(dataset, "[0]")).get(); // not readable before its commit
+            deleteBefore(1);
+            producer.send(new ProducerRecord<>(dataset, "[1]")).get();
+            producer.commitTransaction();
+        }
+
+        assertThat(land(1)).containsExactly("topic:/0/1-1=[1]\n");
+        assertThat(warnings()).singleElement().asString().contains("offsets 0 to 0");
+
+        await(() -> hasPosition(3));
+        stop();
+        deleteBefore(3);
+        send(0, "[3]");
+        read(true);
+        assertThat(land(1)).containsExactly("topic:/0/3-3=[3]\n");
+        assertThat(warnings()).as("after the marker of the commit has expired").hasSize(1);
+    }
+
+    private boolean hasPosition(long offset) throws Exception {
+        for (String list : names(Layout.collectedLists(dataset))) {
+            if (hdfs.read(Layout.collectedLists(dataset) + "/" + list).contains("/0/" + offset + "-")) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import io.landfall.collect.http.ApiClient;
 import io.landfall.collect.http.ApiSecrets;
+import io.landfall.collect.login.Logins;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.json.Json;
@@ -21,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
@@ -97,7 +99,7 @@ class SchemaRegistryTest {
     }
 
     private ApiClient client() {
-        return new ApiClient(List.of(host), ApiSecrets.of(""), Duration.ofSeconds(20));
+        return new ApiClient(List.of(host), ApiSecrets.of(""), Logins.of(""), Optional.empty(), Duration.ofSeconds(20));
     }
 
     private static byte[] message(int id, GenericRecord reading) throws IOException {
@@ -124,6 +126,10 @@ class SchemaRegistryTest {
         return reading;
     }
 
+    private static byte @Nullable [] json(SchemaRegistry registry, byte @Nullable [] message) throws IOException {
+        return registry.json(message, Optional.empty());
+    }
+
     private static String text(byte @Nullable [] bytes) {
         return new String(Objects.requireNonNull(bytes), StandardCharsets.UTF_8);
     }
@@ -134,10 +140,10 @@ class SchemaRegistryTest {
             SchemaRegistry registry = registry(client);
             String expected = "{\"station\":\"Ost \\\"1\\\"\",\"at\":\"2026-01-05T09:30:00.000000Z\",\"price\":-12.50,"
                     + "\"value\":0.1,\"place\":{\"floor\":3},\"more\":[\"a\",\"b\"]}";
-            assertThat(text(registry.json(message(7, reading())))).isEqualTo(expected);
-            assertThat(text(registry.json(message(7, reading())))).isEqualTo(expected);
+            assertThat(text(json(registry, message(7, reading())))).isEqualTo(expected);
+            assertThat(text(json(registry, message(7, reading())))).isEqualTo(expected);
             assertThat(asked).as("requests for one schema").hasValue(1);
-            assertThat(registry.json(null)).isNull();
+            assertThat(json(registry, null)).isNull();
         }
     }
 
@@ -149,14 +155,14 @@ class SchemaRegistryTest {
             byte[] cut = Arrays.copyOf(good, good.length - 3);
             byte[] longer = Arrays.copyOf(good, good.length + 1);
             byte[] hostile = {0, 0, 0, 0, 7, -2, -1, -1, -1, 15};
-            assertThat(text(registry.json("{}".getBytes(StandardCharsets.UTF_8))))
+            assertThat(text(json(registry, "{}".getBytes(StandardCharsets.UTF_8))))
                     .contains("number of a schema");
-            assertThat(text(registry.json(cut))).startsWith("\"no message in Avro: it does not fit its schema");
-            assertThat(text(registry.json(longer))).contains("something follows");
-            assertThat(text(registry.json(hostile))).startsWith("\"no message in Avro");
-            assertThat(text(registry.json(message(404, reading())))).contains("the registry has no schema 404");
-            assertThat(text(registry.json(message(8, reading())))).contains("its schema is damaged");
-            assertThat(text(registry.json(good))).startsWith("{");
+            assertThat(text(json(registry, cut))).startsWith("\"no message in Avro: it does not fit its schema");
+            assertThat(text(json(registry, longer))).contains("something follows");
+            assertThat(text(json(registry, hostile))).startsWith("\"no message in Avro");
+            assertThat(text(json(registry, message(404, reading())))).contains("the registry has no schema 404");
+            assertThat(text(json(registry, message(8, reading())))).contains("its schema is damaged");
+            assertThat(text(json(registry, good))).startsWith("{");
         }
     }
 
@@ -164,8 +170,8 @@ class SchemaRegistryTest {
     void waitsForARegistryThatGivesNoAnswer() throws Exception {
         try (ApiClient client = client()) {
             SchemaRegistry registry = registry(client);
-            assertThatThrownBy(() -> registry.json(message(500, reading()))).isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> registry.json(message(401, reading())))
+            assertThatThrownBy(() -> json(registry, message(500, reading()))).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> json(registry, message(401, reading())))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("401");
         }
@@ -175,10 +181,10 @@ class SchemaRegistryTest {
     void keepsTheBytesOfAMessageUntilItsSchemaIsKnown() throws Exception {
         try (ApiClient client = client()) {
             SchemaRegistry registry = registry(client);
-            String row = text(registry.json(message(7, reading())));
-            String damaged = text(registry.json(new byte[] {1, '\n', -1}));
+            String row = text(json(registry, message(7, reading())));
+            String damaged = text(json(registry, new byte[] {1, '\n', -1}));
             assertThat(damaged).endsWith("base64:AQr/\"");
-            String lines = row + "\n\n" + text(registry.json(message(404, reading()))) + "\n" + damaged + "\n";
+            String lines = row + "\n\n" + text(json(registry, message(404, reading()))) + "\n" + damaged + "\n";
             assertThat(text(registry.decodeKept(lines.getBytes(StandardCharsets.UTF_8))))
                     .isEqualTo(lines);
 
@@ -186,7 +192,8 @@ class SchemaRegistryTest {
 
             assertThat(text(registry.decodeKept(lines.getBytes(StandardCharsets.UTF_8))))
                     .isEqualTo(row + "\n\n" + row + "\n" + damaged + "\n");
-            byte[] kept = Objects.requireNonNull(SchemaRegistry.withoutRegistry(message(10, reading())));
+            byte[] kept =
+                    Objects.requireNonNull(SchemaRegistry.withoutRegistry(message(10, reading()), Optional.empty()));
             assertThat(text(registry.decodeKept(kept))).isEqualTo(row + "\n");
         }
     }

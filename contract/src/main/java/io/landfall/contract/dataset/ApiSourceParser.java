@@ -29,7 +29,8 @@ final class ApiSourceParser {
     private static final String PERIOD = "landfall.period";
     private static final String DELAY = "landfall.delay";
     private static final String HEADERS = "landfall.headers";
-    private static final Set<String> PROPERTIES = Set.of(EVERY, VALUES, PERIOD, DELAY, HEADERS);
+    private static final String PAGES = "landfall.pages";
+    private static final Set<String> PROPERTIES = Set.of(EVERY, VALUES, PERIOD, DELAY, HEADERS, PAGES);
     private static final int MOST_REQUESTS = 100_000;
     private static final String VALUE = "name";
 
@@ -79,7 +80,8 @@ final class ApiSourceParser {
                 KeepRulesParser.days(document, properties.value(DELAY))
                         .map(Duration::toDays)
                         .orElse(0L)
-                        .intValue());
+                        .intValue(),
+                PagingParser.read(document, problems, properties.value(PAGES)));
     }
 
     /** All names that templates may use, apart from days and secrets. */

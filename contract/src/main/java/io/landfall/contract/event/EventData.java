@@ -313,10 +313,12 @@ public sealed interface EventData {
             this(service, state, detail, Message.NONE);
         }
 
-        /** Whether this is news: another state, or another list of the rows that the publisher can't publish. */
+        /** Whether this is news: another state, or another list of unpublished rows or of warnings about sources. */
         public boolean differsFrom(ServiceState knownState, String knownDetail) {
             return state != knownState
-                    || (service.equals("publish") && state == ServiceState.FAILING && !detail.equals(knownDetail));
+                    || ((service.equals("publish") || service.equals("sources"))
+                            && state == ServiceState.FAILING
+                            && !detail.equals(knownDetail));
         }
     }
 

@@ -32,6 +32,9 @@ public final class Layout {
     /** Folder of notes about APIs that give no rows now, a text each; it is written anew while that is so. */
     public static final String UNCOLLECTED = "control/uncollected";
 
+    /** Warnings that rows differ from their API or topic, such as messages that expired unread. */
+    public static final String SOURCE_WARNINGS = "control/source-warnings";
+
     /** Folder of Kafka's ids of the topics that were read, by dataset. */
     public static final String TOPIC_IDS = "control/topics";
 

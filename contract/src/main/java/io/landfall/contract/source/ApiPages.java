@@ -12,10 +12,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The pages in which an API gives the rows of a period: one for each combination of values. A page number is such a variable. */
-record ApiPages(TextTemplate address, Map<String, TextTemplate> headers, List<Variable> variables) {
+record ApiPages(
+        TextTemplate address, Map<String, TextTemplate> headers, List<Variable> variables, Optional<Paging> paging) {
     List<ApiRequest> of(Piece piece) {
         List<ApiRequest> requests = new ArrayList<>();
         combine(piece, 0, new HashMap<>(), new ArrayList<>(), requests);
@@ -55,7 +57,8 @@ record ApiPages(TextTemplate address, Map<String, TextTemplate> headers, List<Va
                 address.fill(variable -> variable.startsWith(ApiSource.SECRET)
                         ? valueOf.apply(variable)
                         : encode(valueOf.apply(variable))),
-                filled);
+                filled,
+                paging);
     }
 
     private static String encode(String value) {

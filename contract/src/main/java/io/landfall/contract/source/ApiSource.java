@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param every how often the newest rows are asked for
  * @param period how much one answer covers; empty if the address names no days, so that an answer has what there is now
  * @param delayDays how many days pass until the API has the rows of a day
+ * @param paging how an answer leads to further pages, if the contract declares it
  */
 public record ApiSource(
         TextTemplate address,
@@ -28,7 +29,8 @@ public record ApiSource(
         List<Variable> variables,
         Duration every,
         Optional<Period> period,
-        int delayDays)
+        int delayDays,
+        Optional<Paging> paging)
         implements Source {
     /** Begins the name of a variable for a secret. */
     public static final String SECRET = "secret.";
@@ -43,6 +45,17 @@ public record ApiSource(
     public ApiSource {
         headers = Map.copyOf(headers);
         variables = List.copyOf(variables);
+    }
+
+    /** An API whose contract says nothing of pages. */
+    public ApiSource(
+            TextTemplate address,
+            Map<String, TextTemplate> headers,
+            List<Variable> variables,
+            Duration every,
+            Optional<Period> period,
+            int delayDays) {
+        this(address, headers, variables, every, period, delayDays, Optional.empty());
     }
 
     /**
@@ -124,7 +137,7 @@ public record ApiSource(
 
     /** The requests about a piece, one for each combination of values. */
     public List<ApiRequest> requests(Piece piece) {
-        return new ApiPages(address, headers, variables).of(piece);
+        return new ApiPages(address, headers, variables, paging).of(piece);
     }
 
     /** Whether a variable stands for a day, such as {@code from} or {@code from:yyyyMMdd}. */

@@ -57,7 +57,7 @@ class ContractsPageTest {
         }
 
         assertThat(properties)
-                .hasSize(52)
+                .hasSize(53)
                 .allSatisfy(property -> assertThat(page).contains("`" + property + "`"));
     }
 

@@ -39,7 +39,7 @@ final class ReadRows extends AbstractStreamOperator<Tuple3<String, Long, double[
     private static final int WAITS_PER_LOOK = 20;
 
     private final AppliedContract applied;
-    private final String broker;
+    private final SourceBroker broker;
 
     private transient DatasetContract contract;
     private transient WindowColumns columns;
@@ -61,7 +61,7 @@ final class ReadRows extends AbstractStreamOperator<Tuple3<String, Long, double[
      * @param broker that the topic is on
      */
     @SuppressWarnings("NullAway.Init") // initializeState() and open() fill the transient fields
-    ReadRows(AppliedContract applied, String broker) {
+    ReadRows(AppliedContract applied, SourceBroker broker) {
         this.applied = applied;
         this.broker = broker;
     }

@@ -6,7 +6,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -19,8 +18,8 @@ final class TopicEnds implements AutoCloseable {
     private final String topic;
     private final AtomicReference<Map<Integer, Long>> answer = new AtomicReference<>(Map.of());
 
-    TopicEnds(String broker, String topic) {
-        this.admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, broker));
+    TopicEnds(SourceBroker broker, String topic) {
+        this.admin = Admin.create(broker.properties());
         this.topic = topic;
     }
 

@@ -74,10 +74,10 @@ public final class WindowJob {
     private final DatasetContract contract;
     private final TopicSource source;
     private final StreamWindow window;
-    private final String broker;
+    private final SourceBroker broker;
     private final String ownBroker;
 
-    WindowJob(AppliedContract applied, DatasetContract contract, String broker, String ownBroker) {
+    WindowJob(AppliedContract applied, DatasetContract contract, SourceBroker broker, String ownBroker) {
         this.applied = applied;
         this.contract = contract;
         this.source = AppliedContract.topic(contract);
@@ -89,14 +89,18 @@ public final class WindowJob {
     /**
      * Runs until its standard input ends.
      *
-     * @param arguments dataset, SHA-256 of its contract, and the address of the broker that its topic is on
+     * @param arguments dataset, SHA-256 of its contract, and the address of the broker that its topic is on; then
+     *     {@code --login-on-stdin} if the standard input begins with the login at that broker
      */
     public static void main(String[] arguments) throws Exception {
+        SourceBroker broker = List.of(arguments).contains("--login-on-stdin")
+                ? SourceBroker.read(arguments[2], System.in)
+                : new SourceBroker(arguments[2], Map.of());
         endWithParent();
         Settings settings = Settings.of(System.getenv());
         AppliedContract applied = new AppliedContract(
                 settings.uri(Setting.HDFS).toString().replaceAll("/+$", ""), arguments[0], arguments[1]);
-        new WindowJob(applied, applied.read(), arguments[2], settings.text(Setting.KAFKA)).run();
+        new WindowJob(applied, applied.read(), broker, settings.text(Setting.KAFKA)).run();
     }
 
     private static void endWithParent() {
@@ -171,7 +175,7 @@ public final class WindowJob {
 
     private Source<TopicMessage, ?, ?> topic() {
         return KafkaSource.<TopicMessage>builder()
-                .setBootstrapServers(broker)
+                .setProperties(broker.properties())
                 .setTopics(source.topic())
                 .setStartingOffsets(source.fromStart() ? OffsetsInitializer.earliest() : OffsetsInitializer.latest())
                 .setProperty("isolation.level", "read_committed")

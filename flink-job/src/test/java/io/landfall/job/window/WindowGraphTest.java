@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.source.StreamWindow;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.streaming.api.graph.StreamGraph;
 import org.apache.flink.streaming.api.graph.StreamNode;
@@ -51,8 +52,9 @@ class WindowGraphTest {
     @Test
     void keepsTheJobIdAndTheUidsOfReleases() {
         AppliedContract applied = new AppliedContract("hdfs://127.0.0.1:1/landfall", "sales", "0".repeat(64));
-        StreamGraph graph =
-                new WindowJob(applied, read(CONTRACT), "127.0.0.1:1", "127.0.0.1:1").graph(new Configuration());
+        StreamGraph graph = new WindowJob(
+                        applied, read(CONTRACT), new SourceBroker("127.0.0.1:1", Map.of()), "127.0.0.1:1")
+                .graph(new Configuration());
 
         assertThat(graph.getJobID()).hasToString("56077bea0f13b31f154f9ebca656faf7");
         assertThat(graph.getStreamNodes())

@@ -9,6 +9,7 @@ import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.ExpansionLimit;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
@@ -27,11 +28,16 @@ public final class AvroMessages {
     /**
      * A schema as its text says.
      *
+     * @param texts those of the schemas that it refers to, each behind those that it needs, and then its own
      * @throws UnreadableMessageException if it is none, or not that of records
      */
-    public static Schema schema(String json) throws UnreadableMessageException {
+    public static Schema schema(List<String> texts) throws UnreadableMessageException {
         try {
-            Schema schema = AvroReader.schema(json);
+            Schema.Parser parser = AvroReader.parser();
+            for (String referred : texts.subList(0, texts.size() - 1)) {
+                AvroReader.schema(referred, parser);
+            }
+            Schema schema = AvroReader.schema(texts.get(texts.size() - 1), parser);
             if (schema.getType() == Schema.Type.RECORD) {
                 return schema;
             }

@@ -109,12 +109,19 @@ public final class AvroReader implements RecordReader {
 
     /** Parses a schema, which may be anybody's. */
     static Schema schema(String json) throws IOException {
+        return schema(json, parser());
+    }
+
+    static Schema.Parser parser() {
+        return new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
+    }
+
+    /** A schema that may use the types which the parser has read before. */
+    static Schema schema(String json, Schema.Parser parser) throws IOException {
         if (json.length() > MAX_SCHEMA) {
             throw new IOException("its schema is longer than " + MAX_SCHEMA + " characters");
         }
-        return new Schema.Parser(NameValidator.NO_VALIDATION)
-                .setValidateDefaults(false)
-                .parse(json);
+        return parser.parse(json);
     }
 
     private Map<String, byte[]> metadata() throws IOException {

@@ -93,6 +93,7 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
         checks.put(SPACE, new DatasetSpace(hdfs));
         checks.put(PUBLISH, new ServiceNotes(hdfs, Layout.UNPUBLISHED, Message.of("service.publish.running")));
         checks.put(COLLECT, new ServiceNotes(hdfs, Layout.UNCOLLECTED, Message.of("service.collect.running")));
+        checks.put(RecentWarnings.SERVICE, new RecentWarnings(hdfs));
         certificateEnd.ifPresent(end -> checks.put(CERTIFICATE, new CertificateEnd(end)));
         this.deploying = deploying;
         this.publisher = publisher;

@@ -13,6 +13,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.text.FileErrors;
 import io.landfall.deployer.Connections;
 import io.landfall.deployer.flink.FlinkRest;
+import io.landfall.deployer.health.RecentWarnings;
 import io.landfall.deployer.health.ServiceStates;
 import io.landfall.deployer.health.ServiceStates.KnownState;
 import io.landfall.deployer.kafka.EventReader;
@@ -49,7 +50,7 @@ public final class StatusReader {
         kafka = installation.isRunning("kafka");
         hdfs = installation.isRunning("namenode") && installation.isRunning("datanode");
         Map<String, KnownState> services = kafka ? services() : Map.of();
-        List<ProcessStatus> processes = installation.processes(services);
+        List<ProcessStatus> processes = installation.processes(RecentWarnings.withCollector(services));
         JobStatus job = installation.isRunning("jobmanager")
                 ? job(Optional.ofNullable(services.get("job")))
                 : JobStatus.absent(Optional.empty());
