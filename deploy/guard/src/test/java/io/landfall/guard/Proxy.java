@@ -1,5 +1,7 @@
 package io.landfall.guard;
 
+import com.sun.net.httpserver.HttpExchange;
+import java.util.List;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The swarm's proxy with its own configuration, on free ports, before a server that answers everything with 200. */
+/** The swarm's proxy with its own configuration, on free ports, before a server that answers 200, or nothing at a path named "broken". */
 final class Proxy implements AutoCloseable {
     static final Path NGINX = Path.of("/usr/sbin/nginx");
 
@@ -43,7 +45,8 @@ final class Proxy implements AutoCloseable {
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
         });
-        behind.start();
+        for (String path : List.of("/broken", "/send/broken", "/login/broken")) { behind.createContext(path, HttpExchange::close); }
+behind.start();
         Map<Integer, Integer> ports = new HashMap<>();
         StringBuilder configuration = new StringBuilder();
         Matcher listens = LISTENS.matcher(moved("nginx.conf", folder)
