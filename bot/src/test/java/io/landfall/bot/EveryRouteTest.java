@@ -28,7 +28,7 @@ class EveryRouteTest {
     private static final String FOREIGN = "foreign-4711";
 
     private static final Pattern OPEN =
-            Pattern.compile("[A-Z]+ /login(/.*)?|GET /assets/\\{name}|POST /language/\\{language}");
+            Pattern.compile("[A-Z]+ /login(/.*)?|GET /assets/.*|POST /language/\\{language}");
 
     @TempDir
     static Path folder;

@@ -1,5 +1,6 @@
 package io.landfall.job.arrival;
 
+import io.landfall.contract.layout.InboxNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ArrivalRules;
@@ -46,6 +47,20 @@ class CompanionsTest {
     }
 
     @Test
+void aSendersUploadNeedNotSettleOnceItHasTheLengthOfItsMarker() {
+for (String path : List.of("office/whole", "office/short", "other/whole")) {
+for (String ending : List.of(".csv", ".yaml")) {
+String[] names = (path + ending).split("/", 2);
+inbox.put("runs/" + path + ending, path.endsWith("short") ? "k:" : "k: 1", TIME);
+inbox.put("runs/" + names[0] + "/" + InboxNames.wholeMarker(names[1], 4), "", TIME);
+}
+}
+
+assertThat(runs.names(0)).containsExactly("office/whole.csv");
+assertThat(runs.names(10)).containsExactlyInAnyOrder("office/short.csv", "other/whole.csv");
+}
+
+@Test
     void handsOnAFileWithItsCompanionsInTheOrderOfTheContract() {
         inbox.put("runs/day/r1-plan.pdf", "pdf", TIME);
         inbox.put("runs/day/r1.csv.gz", gzip(), TIME);

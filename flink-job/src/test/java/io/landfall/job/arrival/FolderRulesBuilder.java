@@ -1,5 +1,6 @@
 package io.landfall.job.arrival;
 
+import io.landfall.contract.sender.Sender;
 import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.ArrivalRules.Checksum;
 import io.landfall.contract.dataset.Companion;
@@ -50,7 +51,7 @@ record FolderRulesBuilder(String dataset, ArrivalRules arrival, Shape shape) {
     }
 
     FolderRules folder() {
-        return new FolderRules(dataset, "c0ffee", arrival, Senders.NONE, shape, FolderRules.Space.ENOUGH, false);
+        return new FolderRules(dataset, "c0ffee", arrival, new Senders(List.of(new Sender("Office", "office", List.of(), Optional.empty(), true)), List.of()), shape, FolderRules.Space.ENOUGH, false);
     }
 
     private FolderRulesBuilder with(ArrivalRules other) {
