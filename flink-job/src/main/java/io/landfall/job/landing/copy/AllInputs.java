@@ -48,6 +48,11 @@ public final class AllInputs implements Inputs {
     }
 
     @Override
+    public Input onThisHost(Input input) throws IOException, InaccessibleException {
+        return isFetched(input) ? input : inbox.onThisHost(input);
+    }
+
+    @Override
     public boolean isUnchanged(Input input) throws IOException, InaccessibleException {
         return isFetched(input) || inbox.isUnchanged(input);
     }

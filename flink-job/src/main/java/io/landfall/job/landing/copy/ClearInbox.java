@@ -11,6 +11,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
+import io.landfall.job.landing.copy.Inputs.Input;
 import io.landfall.job.landing.history.FileHistory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ public final class ClearInbox {
     }
 
     /** A file as it was when its generation was claimed. */
-    private record Version(String name, long bytes, Instant modified) {}
+    private record Version(String name, long bytes, Instant modified, String sha256) {}
 
     /** Clears what a closed generation left in the inbox; returns its event, unless nothing was to be done. */
     public Optional<StageEvent> clear(FileRef file) throws IOException {
@@ -59,9 +60,14 @@ public final class ClearInbox {
         }
         Instant closed = entry.get().timings().getOrDefault(LedgerEntry.SEALED, Instant.EPOCH);
         List<Version> versions = new ArrayList<>();
-        versions.add(new Version(file.name(), entry.get().bytes(), entry.get().modified()));
+        versions.add(new Version(
+                file.name(),
+                entry.get().bytes(),
+                entry.get().modified(),
+                entry.get().sha256()));
         for (KeptCompanion companion : entry.get().companions()) {
-            versions.add(new Version(companion.fileName(), companion.bytes(), companion.modified()));
+            versions.add(
+                    new Version(companion.fileName(), companion.bytes(), companion.modified(), companion.sha256()));
         }
         try {
             for (Version version : versions) {
@@ -83,7 +89,7 @@ public final class ClearInbox {
 
     private boolean clear(FileRef file, Version version, After policy) throws IOException, InaccessibleException {
         Path source = reader.path(file.dataset(), version.name());
-        if (!Files.exists(source) || !reader.isUnchanged(source, version.bytes(), version.modified())) {
+        if (!Files.exists(source) || !isSealed(file, version)) {
             return false; // done before, or another version lies there
         }
         if (policy == After.DELETE) {
@@ -95,6 +101,14 @@ public final class ClearInbox {
         Files.createDirectories(target.getParent());
         Files.move(source, target, StandardCopyOption.REPLACE_EXISTING);
         return true;
+    }
+
+    /** The same content under another time stays while a later generation may still have to copy it. */
+    private boolean isSealed(FileRef file, Version version) throws IOException, InaccessibleException {
+        Input input = new Input(file.dataset(), version.name(), version.bytes(), version.modified());
+        return reader.isUnchanged(input)
+                || (reader.isLanded(input, version.sha256())
+                        && history.of(file.dataset(), file.fileId()).open().isEmpty());
     }
 
     private static StageEvent event(FileRef file, Instant closed, String action, Message detail) {

@@ -16,13 +16,11 @@ import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
 import io.landfall.job.landing.copy.Inputs.Input;
 import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
@@ -32,8 +30,6 @@ import java.util.zip.CRC32C;
  * find, and reports whatever is wrong with the file.
  */
 public final class CopyEarly {
-    /** Landing reads the file once more, which costs little only on a local disk. */
-    private static final Set<String> LOCAL = Set.of("ext4", "xfs", "btrfs", "zfs", "overlay", "tmpfs", "apfs");
 
     /** A file that is being written changes again within this time. */
     private static final Duration QUIET = Duration.ofMillis(200);
@@ -113,11 +109,11 @@ public final class CopyEarly {
         }
     }
 
+    /** Landing reads the file once more, which costs little only on a local disk. */
     private boolean isLocalAndUnchanged(Input input) {
         try {
             Path file = inbox.path(input.dataset(), input.name());
-            return LOCAL.contains(Files.getFileStore(file).type())
-                    && inbox.isUnchanged(file, input.bytes(), input.modified());
+            return inbox.isLocal(file) && inbox.isUnchanged(file, input.bytes(), input.modified());
         } catch (IOException | InaccessibleException e) {
             return false; // gone or unreadable; landing reports it if it settles so
         }

@@ -49,7 +49,7 @@ public final class CopyFile {
      */
     public <W extends Witness> Optional<Copy<W>> copy(Input input, boolean md5, String target, Witnesses<W> witnesses)
             throws IOException, InaccessibleException {
-        return inputs.patiently(input, () -> once(input, md5, target, witnesses.begin()));
+        return inputs.patiently(input, () -> once(inputs.onThisHost(input), md5, target, witnesses.begin()));
     }
 
     private <W extends Witness> Optional<Copy<W>> once(Input input, boolean withMd5, String target, W witness)

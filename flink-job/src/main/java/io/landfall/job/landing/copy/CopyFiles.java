@@ -219,7 +219,7 @@ public final class CopyFiles {
         byte[] nothing = new byte[0];
         Optional<byte[]> content;
         try {
-            content = inputs.patiently(input(file), () -> once(input(file)));
+            content = inputs.patiently(input(file), () -> once(inputs.onThisHost(input(file))));
         } catch (InaccessibleException e) {
             return new SmallFile(CopiedFile.refused(file, e.reason(), e.coded()), nothing);
         }

@@ -1,9 +1,11 @@
 package io.landfall.job.landing.copy;
 
 import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.Hashes;
 import io.landfall.job.arrival.FileNameCodec;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
@@ -11,7 +13,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.time.Instant;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 /**
@@ -23,10 +28,18 @@ public final class InboxReader implements Inputs {
     private static final long FIRST_PAUSE_MILLIS = 500;
     private static final long LONGEST_PAUSE_MILLIS = 15_000;
 
+    private static final Set<String> LOCAL = Set.of("ext4", "xfs", "btrfs", "zfs", "overlay", "tmpfs", "apfs");
+
     private final Path inbox;
+    private final Set<String> localTypes;
 
     public InboxReader(String inbox) {
+        this(inbox, LOCAL);
+    }
+
+    InboxReader(String inbox, Set<String> localTypes) {
         this.inbox = Path.of(inbox);
+        this.localTypes = localTypes;
     }
 
     /** The mount can't give the file's bytes now. */
@@ -89,6 +102,41 @@ public final class InboxReader implements Inputs {
     @Override
     public boolean isUnchanged(Input input) throws IOException, InaccessibleException {
         return isUnchanged(path(input.dataset(), input.name()), input.bytes(), input.modified());
+    }
+
+    /**
+     * A cloud mount such as GeeseFS shows its own time on the host that wrote a file, and the server's on others. On a local
+     * disk another time always means a change.
+     */
+    @Override
+    public Input onThisHost(Input input) throws IOException, InaccessibleException {
+        Path source = path(input.dataset(), input.name());
+        Instant here = ofMount(() -> Files.getLastModifiedTime(source, LinkOption.NOFOLLOW_LINKS))
+                .toInstant();
+        return here.equals(input.modified()) || isLocal(source)
+                ? input
+                : new Input(input.dataset(), input.name(), input.bytes(), here);
+    }
+
+    /** Whether a file is on a disk of this host. */
+    boolean isLocal(Path file) throws IOException {
+        return localTypes.contains(ofMount(() -> Files.getFileStore(file)).type());
+    }
+
+    /** Whether the file is a version that has landed. If this host shows another time, the content decides. */
+    boolean isLanded(Input input, String sha256) throws IOException, InaccessibleException {
+        Input here = onThisHost(input);
+        if (here.equals(input)) {
+            return isUnchanged(input);
+        }
+        if (!isUnchanged(here)) {
+            return false;
+        }
+        MessageDigest digest = Hashes.digest("SHA-256");
+        try (InputStream in = new DigestInputStream(open(here), digest)) {
+            ofMount(() -> in.transferTo(OutputStream.nullOutputStream()));
+        }
+        return Hashes.hex(digest).equals(sha256) && isUnchanged(here);
     }
 
     private interface MountCall<T> {

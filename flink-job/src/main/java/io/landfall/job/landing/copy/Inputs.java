@@ -25,6 +25,11 @@ public interface Inputs {
     /** Opens an input at its first byte. */
     InputStream open(Input input) throws IOException, InaccessibleException;
 
+    /** The version with the time that this host shows now, to be compared after reading. Another host may have found it. */
+    default Input onThisHost(Input input) throws IOException, InaccessibleException {
+        return input;
+    }
+
     /** Whether it is still this version. */
     boolean isUnchanged(Input input) throws IOException, InaccessibleException;
 
