@@ -33,6 +33,8 @@ services:
       LANDFALL_MAIL_SERVER: ${LANDFALL_MAIL_SERVER:-}
       LANDFALL_MAIL_FROM: ${LANDFALL_MAIL_FROM:-}
       LANDFALL_MAIL_TO: ${LANDFALL_MAIL_TO:-}
+      LANDFALL_PROXY: ${LANDFALL_PROXY:-}
+      LANDFALL_NO_PROXY: ${LANDFALL_NO_PROXY:-}
       JAVA_OPTS: ${BOT_JVM:--Xms32m -Xmx192m}
     secrets:
       - {source: database-password, uid: "10001", mode: 0400}
@@ -42,6 +44,7 @@ services:
       - {type: bind, source: "${OUTBOX_PARENT}", target: "${OUTBOX_PARENT}", read_only: true, bind: {propagation: rslave}}
       # Files that people send to the bot. Both folders may lie in the same one, which can be mounted only once at a place.
       - {type: bind, source: "${INBOX_PARENT}", target: /inbox, bind: {propagation: rslave}}
+      - {type: volume, source: bot, target: /data}
       - {type: tmpfs, target: /tmp}
     deploy:
       endpoint_mode: dnsrr
@@ -53,6 +56,9 @@ secrets:
   telegram-token:
     name: landfall-telegram-token-${HASH_TELEGRAM_TOKEN}
     file: ${LANDFALL_TELEGRAM_TOKEN_FILE}
+
+volumes:
+  bot: {}
 
 networks:
   landfall: {external: true, name: landfall}

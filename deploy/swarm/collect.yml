@@ -14,11 +14,13 @@ services:
       LANDFALL_WEBHDFS: http://namenode:9870
       LANDFALL_KAFKA: kafka:9092
       LANDFALL_API_HOSTS: ${LANDFALL_API_HOSTS:-}
+      LANDFALL_PROXY: ${LANDFALL_PROXY:-}
+      LANDFALL_NO_PROXY: ${LANDFALL_NO_PROXY:-}
       JAVA_OPTS: ${COLLECT_JVM:--Xms32m -Xmx512m}
     configs:
       - {source: core-site, target: /opt/hadoop/etc/hadoop/core-site.xml}
       - {source: hdfs-site, target: /opt/hadoop/etc/hadoop/hdfs-site.xml}
-    volumes: [{type: tmpfs, target: /tmp}]
+    volumes: [{type: volume, source: collect, target: /data}, {type: tmpfs, target: /tmp}]
     deploy:
       endpoint_mode: dnsrr
       resources: {limits: {memory: "${COLLECT_MEMORY:-1280M}"}}
@@ -32,6 +34,9 @@ configs:
   hdfs-site:
     name: landfall-hdfs-site-${HASH_HDFS_SITE}
     file: config/hdfs-site.xml
+
+volumes:
+  collect: {}
 
 networks:
   landfall: {external: true, name: landfall}

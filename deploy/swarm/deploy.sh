@@ -128,14 +128,20 @@ config() { # config KIND NAME FILE
   printf '  %s-%s:\n    name: landfall-%s-%s-%s\n    file: %s\n' "$1" "$2" "$1" "$2" "$hash" "$3"
 }
 
-# Secrets that contracts may name, if there are any.
-if [ -n "${LANDFALL_API_SECRETS_FILE:-}" ]; then
-  export LANDFALL_API_SECRETS_FILE HASH_API_SECRETS
-  LANDFALL_API_SECRETS_FILE=$(from_root "$LANDFALL_API_SECRETS_FILE")
-  [ -s "$LANDFALL_API_SECRETS_FILE" ] || fail "LANDFALL_API_SECRETS_FILE=$LANDFALL_API_SECRETS_FILE is empty or can't be read"
-  HASH_API_SECRETS=$(hash_of "$LANDFALL_API_SECRETS_FILE")
-  parts+=(collect-secrets)
-fi
+# Adds a part of the stack if LANDFALL_<NAME>_FILE names its secret.
+optional_secret() { # optional_secret NAME PART
+  local setting="LANDFALL_$1_FILE" file
+  [ -n "${!setting:-}" ] || return 0
+  file=$(from_root "${!setting}")
+  [[ -s "$file" && -r "$file" ]] || fail "$setting=$file is empty or can't be read"
+  declare -gx "$setting=$file" "HASH_$1=$(hash_of "$file")"
+  parts+=("$2")
+}
+[[ "${LANDFALL_PROXY:-}" != *://*:*@* && -z "${LANDFALL_PROXY_PASSWORD:-}" ]] ||
+  fail "the password of LANDFALL_PROXY belongs in the file that LANDFALL_PROXY_PASSWORD_FILE names"
+optional_secret API_SECRETS collect-secrets
+optional_secret TOPIC_LOGINS collect-logins
+optional_secret PROXY_PASSWORD collect-proxy
 
 # The bot is part of the stack as soon as there is a token for it.
 export HASH_TELEGRAM_TOKEN=""
@@ -146,6 +152,7 @@ else
   LANDFALL_TELEGRAM_TOKEN_FILE=$(from_root "$LANDFALL_TELEGRAM_TOKEN_FILE")
   [ -r "$LANDFALL_TELEGRAM_TOKEN_FILE" ] || fail "LANDFALL_TELEGRAM_TOKEN_FILE=$LANDFALL_TELEGRAM_TOKEN_FILE can't be read"
   HASH_TELEGRAM_TOKEN=$(hash_of "$LANDFALL_TELEGRAM_TOKEN_FILE")
+  optional_secret PROXY_PASSWORD bot-proxy
 fi
 
 generated=$(mktemp -d)

@@ -5,7 +5,7 @@ services:
   deployer:
     image: ${DEPLOYER_IMAGE}
     read_only: true
-    volumes: [{type: tmpfs, target: /tmp}]
+    volumes: [{type: volume, source: deployer, target: /data}, {type: tmpfs, target: /tmp}]
     networks: [landfall]
     command:
       - --flink=http://jobmanager:8081
@@ -18,6 +18,9 @@ services:
       resources: {limits: {memory: 384M}}
       restart_policy: {condition: any, delay: 5s}
       update_config: {order: stop-first, failure_action: rollback, monitor: 30s}
+
+volumes:
+  deployer: {}
 
 networks:
   landfall: {external: true, name: landfall}

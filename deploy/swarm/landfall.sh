@@ -63,5 +63,5 @@ for argument in "$@"; do
   arguments+=("$argument")
 done
 datasets="$(cd "${LANDFALL_DATASETS:-$root/datasets}" && pwd)"
-exec docker run --rm -i "${terminal[@]}" --network "$stack" --read-only --tmpfs /tmp -v "$datasets:/datasets:ro" \
+exec docker run --rm -i "${terminal[@]}" --network "$stack" --read-only --tmpfs /tmp:exec -v "$datasets:/datasets:ro" \
   "${mounts[@]}" --entrypoint /opt/deployer/bin/landfall "$DEPLOYER_IMAGE" "${arguments[@]}"

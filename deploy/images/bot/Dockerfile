@@ -2,4 +2,5 @@
 ARG BASE=landfall/base
 FROM ${BASE}
 ADD lib.tar rootfs.tar /
+VOLUME /data
 ENTRYPOINT ["/opt/bot/bin/start"]

@@ -1,0 +1,14 @@
+# The password of the proxy for outgoing requests, for the bot.
+version: "3.8"
+
+services:
+  bot:
+    environment:
+      LANDFALL_PROXY_PASSWORD_FILE: /run/secrets/proxy-password
+    secrets:
+      - {source: proxy-password, uid: "10001", mode: 0400}
+
+secrets:
+  proxy-password:
+    name: landfall-proxy-password-${HASH_PROXY_PASSWORD}
+    file: ${LANDFALL_PROXY_PASSWORD_FILE}
