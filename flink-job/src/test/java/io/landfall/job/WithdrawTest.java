@@ -64,6 +64,7 @@ class WithdrawTest {
         String companions = "{property: landfall.companions,"
                 + " value: {files: [{name: ward, suffix: .yaml, parameters: [{key: doctor}]}]}}";
         Files.writeString(datasets.resolve("wards.odcs.yaml"), contract("wards", companions));
+        Files.writeString(datasets.resolve("visits.odcs.yaml"), contract("visits", companions));
         job = RunningJob.start(folder, datasets, SETTLE, RANGE_BYTES);
         dropAsOneUnit(
                 AppliedContracts.of(job.hdfs(), datasets)
@@ -114,6 +115,23 @@ class WithdrawTest {
     @AfterAll
     static void stopsTheJob() throws Exception {
         job.close();
+    }
+
+    @Test
+    void takesAFileFromMacOsAsTheNextGenerationWithItsCompanionAndCorrections() throws Exception {
+        String windows = "ма\u0439";
+        String mac = "маи\u0306";
+        job.drop("visits", windows + ".yaml", bytes("doctor: A\n"));
+        job.drop("visits", windows + ".csv", bytes("name,age\nB,1\n"));
+        job.closed("visits", windows + ".csv", 1);
+        job.drop("visits", mac + ".csv", bytes("name,age\nB,2\nC,-3\n"));
+        assertThat(job.closed("visits", windows + ".csv", 2).supersedes()).contains(1);
+        job.drop("visits", "visits.rejects.csv", bytes("_file,_generation,_row,name,age\n" + mac + ".csv,2,2,C,3\n"));
+
+        LedgerEntry corrected = job.closed("visits", windows + ".csv", 3);
+        assertThat(RunningJob.query("SELECT sum(age) FROM " + job.parquet(corrected, Part.Kind.CURATED)))
+                .containsExactly("5");
+        assertThat(Hdfs.connect(job.hdfs().root()).ledger().counting("visits")).hasSize(1);
     }
 
     @Test

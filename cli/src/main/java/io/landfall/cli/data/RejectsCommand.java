@@ -3,6 +3,7 @@ package io.landfall.cli.data;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.WrongInputException;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.text.NameSpellings;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.correction.ExportRejects;
 import io.landfall.job.correction.ExportRejects.Written;
@@ -65,13 +66,15 @@ public final class RejectsCommand implements Callable<Integer> {
             throw new WrongInputException("no file of a dataset " + dataset + " is stored");
         }
         if (file.isPresent()
-                && stored.stream().noneMatch(entry -> entry.file().name().equals(file.get()))) {
+                && stored.stream()
+                        .noneMatch(entry -> NameSpellings.same(entry.file().name(), file.get()))) {
             throw new WrongInputException("no file " + file.get() + " of " + dataset + " is stored");
         }
         Instant since = since();
         List<LedgerEntry> rejected = stored.stream()
                 .filter(entry -> entry.rows().quarantined() > 0)
-                .filter(entry -> file.isEmpty() || entry.file().name().equals(file.get()))
+                .filter(entry ->
+                        file.isEmpty() || NameSpellings.same(entry.file().name(), file.get()))
                 .filter(entry -> entry.timings()
                         .getOrDefault(LedgerEntry.ARRIVED, entry.modified())
                         .isAfter(since))

@@ -2,6 +2,7 @@ package io.landfall.contract.dataset;
 
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
+import io.landfall.contract.text.NameSpellings;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -166,7 +167,8 @@ public record Column(
     /** The value in a file's name, if it stands there; empty if the name has none. */
     public Optional<String> valueIn(String fileName) {
         return fromName.map(expression -> {
-            Matcher name = Pattern.compile(expression).matcher(fileName);
+            Matcher name =
+                    Pattern.compile(NameSpellings.composed(expression)).matcher(NameSpellings.composed(fileName));
             return name.matches() && name.group(1) != null ? name.group(1) : "";
         });
     }

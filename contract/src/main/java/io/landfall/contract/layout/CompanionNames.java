@@ -1,5 +1,6 @@
 package io.landfall.contract.layout;
 
+import io.landfall.contract.text.NameSpellings;
 import java.util.List;
 import java.util.Locale;
 
@@ -12,7 +13,8 @@ public final class CompanionNames {
     /** A checksum file adds a suffix to its data file's name; a companion has another one, a compression's aside. */
     public static boolean belongTogether(String companion, String data) {
         String stem = stem(companion);
-        return stem.equals(data) || stem.equals(stem(data.replaceFirst("(?i)\\.(gz|zst|bz2|zip)$", "")));
+        return NameSpellings.same(stem, data)
+                || NameSpellings.same(stem, stem(data.replaceFirst("(?i)\\.(gz|zst|bz2|zip)$", "")));
     }
 
     /** A path without its last suffix. */

@@ -1,9 +1,11 @@
 package io.landfall.contract.layout;
 
+import io.landfall.contract.text.NameSpellings;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -69,6 +71,12 @@ public record FileRef(String dataset, String fileId, int generation, String name
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }
+    }
+
+    /** The ids that a file with this name may have, its own first: it keeps that of the {@link NameSpellings spelling} that came first. */
+    public static List<String> idsOf(String dataset, String name) {
+        return (isCollected(name) ? List.of(name) : NameSpellings.of(name))
+                .stream().map(spelling -> idOf(dataset, spelling)).toList();
     }
 
     /** Whether the collector fetched it, so that there is no file that somebody waits for. */

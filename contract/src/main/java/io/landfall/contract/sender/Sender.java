@@ -1,7 +1,7 @@
 package io.landfall.contract.sender;
 
 import io.landfall.contract.text.Glob;
-import java.text.Normalizer;
+import io.landfall.contract.text.NameSpellings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -37,6 +37,6 @@ public record Sender(String name, String folder, List<String> files, Optional<Ma
 
     /** A name in lower case, with composed letters: macOS writes «й» in file names as two characters. */
     public static String comparable(String name) {
-        return Normalizer.normalize(name, Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
+        return NameSpellings.composed(name).toLowerCase(Locale.ROOT);
     }
 }

@@ -27,12 +27,14 @@ public final class Glob {
      * @throws java.util.regex.PatternSyntaxException if it is invalid
      */
     public static Glob of(String glob) {
-        FileSystems.getDefault().getPathMatcher("glob:" + glob);
-        return new Glob(glob);
+        String composed = NameSpellings.composed(glob);
+        FileSystems.getDefault().getPathMatcher("glob:" + composed);
+        return new Glob(composed);
     }
 
     /** Whether a whole path, relative to the dataset's folder, matches. */
-    public boolean matches(String path) {
+    public boolean matches(String written) {
+        String path = NameSpellings.composed(written);
         return suffix.isPresent() ? path.endsWith(suffix.get()) && path.indexOf('/') < 0 : pattern.matches(path);
     }
 

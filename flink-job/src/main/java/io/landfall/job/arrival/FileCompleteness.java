@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.layout.CorrectionName;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.text.NameSpellings;
 import io.landfall.engine.inspection.ChecksumFile;
 import io.landfall.format.container.ZipDirectory;
 import io.landfall.format.source.RandomAccessBytes;
@@ -133,7 +134,11 @@ final class FileCompleteness {
         List<String> missing = new ArrayList<>();
         String stem = CompanionNames.dataStem(name);
         for (Companion companion : rules.arrival().companions()) {
-            Found found = sides.get(stem + companion.suffix());
+            Found found = NameSpellings.of(stem + companion.suffix()).stream()
+                    .filter(sides::containsKey)
+                    .findFirst()
+                    .map(sides::get)
+                    .orElse(null);
             if (found != null) {
                 companions.add(new PresentCompanion(companion, found));
             } else if (companion.required()) {

@@ -3,6 +3,7 @@ package io.landfall.job.arrival;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.text.NameSpellings;
 import io.landfall.engine.inspection.ChecksumFile;
 import io.landfall.job.arrival.FolderRules.Role;
 import java.io.IOException;
@@ -180,7 +181,8 @@ final class FolderScan {
             Set<String> stems = new HashSet<>();
             FileCompleteness settle = new FileCompleteness(scan, rules, sides);
             for (Found found : data) {
-                stems.add(CompanionNames.dataStem(found.entry().name()));
+                stems.add(NameSpellings.composed(
+                        CompanionNames.dataStem(found.entry().name())));
                 settle.check(found);
             }
             for (Found side : sides.values()) {
@@ -193,7 +195,9 @@ final class FolderScan {
             Optional<ChecksumFile.Kind> checksum = ChecksumFile.Kind.of(name);
             if (checksum.isEmpty()) {
                 String suffix = rules.companion(name).map(Companion::suffix).orElseThrow();
-                orphan(side, stems.contains(name.substring(0, name.length() - suffix.length())));
+                orphan(
+                        side,
+                        stems.contains(NameSpellings.composed(name.substring(0, name.length() - suffix.length()))));
                 return;
             }
             String of = checksum.get().dataName(name);

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -79,7 +78,7 @@ final class CorrectFile {
     Result correct(Claim correction, Optional<String> sender, String name, List<Row> rows) throws IOException {
         String dataset = correction.unit().dataset();
         String id = "correction " + correction.unit().id();
-        String fileId = FileRef.idOf(dataset, name);
+        String fileId = history.idOf(dataset, name);
         Optional<Result> before = commands.read(id, "corrected-" + fileId, Result.class);
         if (before.isPresent()) {
             return before.get();

@@ -9,6 +9,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.text.NameSpellings;
 import io.landfall.deployer.status.OpenFiles;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
@@ -59,14 +60,17 @@ public final class FileLookup {
         if (known.isEmpty()) {
             throw Refusal.wrongInput("no file of " + dataset + " has arrived yet");
         }
-        String byName = FileRef.idOf(dataset, meant);
+        String byName = FileRef.idsOf(dataset, meant).stream()
+                .filter(known::containsKey)
+                .findFirst()
+                .orElse(meant);
         if (known.containsKey(meant) || known.containsKey(byName)) {
             return known.containsKey(meant) ? meant : byName;
         }
         Map<String, String> names = names(known);
         List<String> beginning = names.entrySet().stream()
-                .filter(file ->
-                        file.getKey().startsWith(meant) || file.getValue().startsWith(meant))
+                .filter(file -> file.getKey().startsWith(meant)
+                        || NameSpellings.composed(file.getValue()).startsWith(NameSpellings.composed(meant)))
                 .map(Map.Entry::getKey)
                 .toList();
         if (beginning.size() == 1) {

@@ -5,7 +5,6 @@ import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.answer.Replacing.Content;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.event.EventData.Outcome;
-import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
@@ -37,8 +36,8 @@ public final class ReplaceFile implements Handler {
         String dataset = order.dataset(contracts);
         String fileId = order.required(Argument.FILE_ID);
         String named = order.required(Argument.OTHER);
-        LedgerEntry other = new FileHistory(hdfs)
-                .of(dataset, Argument.FILE_ID.accepts(named) ? named : FileRef.idOf(dataset, named))
+        FileHistory history = new FileHistory(hdfs);
+        LedgerEntry other = history.of(dataset, Argument.FILE_ID.accepts(named) ? named : history.idOf(dataset, named))
                 .deciding()
                 .filter(entry -> !entry.file().fileId().equals(fileId))
                 .orElseThrow(() -> new RefusedException(Message.of("replace.no-other")

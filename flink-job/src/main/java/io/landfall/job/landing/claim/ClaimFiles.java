@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -65,9 +66,17 @@ final class ClaimFiles {
     private List<SettledFile> together(
             String dataset, List<SettledFile> settled, LastingAnswers answers, List<Claim> claims) throws IOException {
         Map<String, SettledFile> byId = new TreeMap<>();
-        settled.forEach(file -> byId.put(FileRef.idOf(dataset, file.name()), file));
-        Map<String, Claim> openUnits = history.openUnits(dataset, byId.keySet());
-        Set<String> known = known(dataset, byId.keySet());
+        Map<String, List<String>> spellings = new HashMap<>();
+        for (SettledFile file : settled) {
+            List<String> ids = FileRef.idsOf(dataset, file.name());
+            byId.put(ids.get(0), file);
+            spellings.put(ids.get(0), ids.subList(1, ids.size()));
+        }
+        Set<String> all = new HashSet<>(byId.keySet());
+        spellings.values().forEach(all::addAll);
+        Map<String, Claim> openUnits = history.openUnits(dataset, all);
+        Set<String> known = known(dataset, all);
+        known.addAll(openUnits.keySet());
         Set<Claim> open = new LinkedHashSet<>();
         List<ClaimedFile> fresh = new ArrayList<>();
         List<SettledFile> alone = new ArrayList<>();
@@ -79,7 +88,9 @@ final class ClaimFiles {
                     .filter(of -> of.isVersion(file))
                     .isPresent()) {
                 open.add(claim.get());
-            } else if (claim.isPresent() || known.contains(each.getKey())) {
+            } else if (known.contains(each.getKey())
+                    || spellings.getOrDefault(each.getKey(), List.of()).stream()
+                            .anyMatch(id -> known.contains(id) || byId.containsKey(id))) {
                 alone.add(file);
             } else {
                 fresh.add(ClaimedFile.of(first, file, answers));
@@ -93,6 +104,7 @@ final class ClaimFiles {
         } else {
             fresh.forEach(file -> alone.add(byId.get(file.file().fileId())));
         }
+        alone.sort(Comparator.comparing(SettledFile::modified)); // of two spellings the newer file counts
         return alone;
     }
 
@@ -136,7 +148,7 @@ final class ClaimFiles {
     }
 
     private Claim alone(SettledFile settled, LastingAnswers answers) throws IOException {
-        String fileId = FileRef.idOf(settled.dataset(), settled.name());
+        String fileId = history.idOf(settled.dataset(), settled.name());
         for (int generation = 1; ; generation++) {
             FileRef file = new FileRef(settled.dataset(), fileId, generation, settled.name());
             ClaimedFile claimed = ClaimedFile.of(file, settled, answers);
@@ -165,7 +177,7 @@ final class ClaimFiles {
 
     /** The generation that a file which waits now would get; nothing is claimed. */
     FileRef expected(WaitingFile waiting) throws IOException {
-        String fileId = FileRef.idOf(waiting.dataset(), waiting.name());
+        String fileId = history.idOf(waiting.dataset(), waiting.name());
         for (int generation = 1; ; generation++) {
             FileRef file = new FileRef(waiting.dataset(), fileId, generation, waiting.name());
             if (!history.isOpen(file) && history.entry(file).isEmpty()) {

@@ -133,6 +133,18 @@ public final class FileHistory {
         }
     }
 
+    /** The id of the file that has this name in any spelling; that of the name itself if there is none. */
+    public String idOf(String dataset, String name) throws IOException {
+        List<String> ids = FileRef.idsOf(dataset, name);
+        for (String id : ids) {
+            FileRef first = new FileRef(dataset, id, 1, name);
+            if (ids.size() == 1 || isOpen(first) || entry(first).isPresent()) {
+                return id;
+            }
+        }
+        return ids.get(0);
+    }
+
     /** The generations of a file; generations are numbered without a gap. */
     public OfFile of(String dataset, String fileId) throws IOException {
         List<LedgerEntry> closed = new ArrayList<>();
