@@ -97,6 +97,7 @@
         @for(Document document : made.present())
           <a class="button" href="/reports/${made.report().reportId()}/${document.kind()}">${document.kind().toUpperCase()}</a>
         @endfor
+        @template.fields.link(texts = texts, person = person, report = made.report())
       @endfor
     </p>
   @endif

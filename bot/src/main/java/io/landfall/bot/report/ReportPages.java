@@ -48,6 +48,7 @@ public final class ReportPages implements WebFeature {
     public void addTo(JavalinDefaultRoutingApi routes) {
         routes.get("/reports", this::list);
         routes.post("/reports", this::request);
+        new FieldPages(database, reports, commands).addTo(routes);
         routes.get("/reports/{id}/{kind}", this::document);
     }
 
@@ -90,7 +91,8 @@ public final class ReportPages implements WebFeature {
         new Download(
                         context,
                         kind,
-                        shown + "; filename=\"" + file.getFileName() + "\"; filename*=UTF-8''" + encoded(name))
+                        shown + "; filename=\"" + file.getFileName().toString().replaceAll("[^\\w.,() -]", "_")
+                                + "\"; filename*=UTF-8''" + encoded(name))
                 .send(out -> Files.copy(file, out));
     }
 }

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,10 +71,13 @@ public final class Reports implements EventReaction {
                 "select body from report order by made_at desc, report_id fetch first ? rows only", this::read, most);
     }
 
-    /** Those of one generation of a file. */
+    /** The newest revision of that of one generation of a file, if there is one. */
     public List<Made> of(Transaction transaction, FileRef file) {
         return transaction.query("select body from report where file_id = ?", this::read, file.fileId()).stream()
                 .filter(made -> made.report().file().equals(Optional.of(file)))
+                .max(Comparator.comparingInt((Made made) -> made.report().revision())
+                        .thenComparing(Made::at))
+                .stream()
                 .toList();
     }
 

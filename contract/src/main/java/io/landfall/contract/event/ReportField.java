@@ -1,6 +1,7 @@
 package io.landfall.contract.event;
 
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A text of a report that comes with its file, or else may be typed, such as the conclusion.
@@ -16,5 +17,14 @@ public record ReportField(String name, Map<String, String> titles, String value,
     /** Copies the map. */
     public ReportField {
         titles = Map.copyOf(titles);
+    }
+
+    /** What people call it in a language; its name if the form does not say. */
+    public String title(String language) {
+        return Stream.of(language, "", "en")
+                .filter(titles::containsKey)
+                .findFirst()
+                .map(titles::get)
+                .orElse(name);
     }
 }
