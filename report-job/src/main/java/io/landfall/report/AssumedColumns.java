@@ -8,7 +8,10 @@ import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormFile.Kind;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.report.form.ReportRefusedException;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,6 +24,7 @@ final class AssumedColumns {
     private static final Pattern ALL_COLUMNS = Pattern.compile("(?i)(SELECT\\s+|\\.)\\*");
 
     private final DatasetContract contract;
+    private final Set<String> conditions = new HashSet<>();
     private final Map<String, Column> values = new TreeMap<>();
 
     AssumedColumns(FormFolder form, DatasetContract contract, ReportBinding binding) {
@@ -48,8 +52,19 @@ final class AssumedColumns {
 
     /** Adds the column that a query has missed, if the SQL may add it. Returns whether another trial makes sense. */
     boolean learnFrom(ReportRefusedException mistake) {
-        return mistake.getCause() instanceof AnalysisException cause
-                && String.valueOf(cause.getCondition()).startsWith("UNRESOLVED_COLUMN")
+        if (!(mistake.getCause() instanceof AnalysisException cause)) {
+            return false;
+        }
+        if ((cause.getCondition() + cause.getMessageParameters().get("requiredType"))
+                .contains("BOOLEAN")) { // a condition needs its type
+            Optional<String> condition = values.keySet().stream()
+                    .filter(name -> cause.getMessageParameters().containsValue('"' + name + '"'))
+                    .findFirst()
+                    .filter(conditions::add);
+            condition.ifPresent(name -> values.put(name, lit(true)));
+            return condition.isPresent();
+        }
+        return String.valueOf(cause.getCondition()).startsWith("UNRESOLVED_COLUMN")
                 && add(
                         cause.getMessageParameters()
                                 .getOrDefault("objectName", "")

@@ -1,5 +1,6 @@
 package io.landfall.report;
 
+import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
@@ -38,7 +39,7 @@ public final class ContractFolder implements Contracts {
                     found.filter(path -> path.toString().endsWith(ENDING)).toList()) {
                 String name = String.valueOf(file.getFileName()).replace(ENDING, "");
                 contracts.put(name, "sha");
-                files.put(Layout.contract(name, "sha"), Files.readAllBytes(file));
+                files.put(Layout.contract(name, "sha"), ContractReader.complete(file));
             }
         }
         ContractSet set = new ContractSet(1, Instant.EPOCH, "test", List.of(), contracts, Optional.empty());

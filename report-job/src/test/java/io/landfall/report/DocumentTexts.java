@@ -66,6 +66,7 @@ public final class DocumentTexts {
                 XSSFWorkbook workbook = new XSSFWorkbook(stream)) {
             XSSFSheet sheet = workbook.getSheet(sheetName);
             DataFormatter formatter = new DataFormatter();
+            formatter.setUseCachedValuesForFormulaCells(true);
             List<String> lines = new ArrayList<>();
             for (Row row : sheet) {
                 List<String> cells = new ArrayList<>();

@@ -74,6 +74,7 @@ record TemplateRow(int index, Map<Integer, String> texts, List<Mark> marks, bool
     /** The query for whose rows it is repeated: the first one it names that no section around it is about. */
     Optional<String> source(Scope scope) {
         return texts.values().stream()
+                .filter(text -> Mark.ofColumn(text).isEmpty())
                 .flatMap(text -> Placeholder.in(text).stream()
                         .filter(place -> !place.isChart())
                         .map(Placeholder::query)

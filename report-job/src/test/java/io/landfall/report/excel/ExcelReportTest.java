@@ -1,0 +1,321 @@
+package io.landfall.report.excel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.landfall.contract.form.ChartFile;
+import io.landfall.contract.form.LocalText;
+import io.landfall.report.query.ResultTable;
+import io.landfall.report.query.Results;
+import io.landfall.report.template.Formats;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.poi.ss.SpreadsheetVersion;
+import org.apache.poi.ss.usermodel.CellPropertyType;
+import org.apache.poi.ss.usermodel.CellType;
+import org.apache.poi.ss.usermodel.DataFormatter;
+import org.apache.poi.ss.usermodel.SheetConditionalFormatting;
+import org.apache.poi.ss.util.AreaReference;
+import org.apache.poi.ss.util.CellAddress;
+import org.apache.poi.ss.util.CellRangeAddress;
+import org.apache.poi.ss.util.CellUtil;
+import org.apache.poi.xddf.usermodel.chart.AxisPosition;
+import org.apache.poi.xddf.usermodel.chart.ChartTypes;
+import org.apache.poi.xddf.usermodel.chart.XDDFChartData;
+import org.apache.poi.xddf.usermodel.chart.XDDFDataSourcesFactory;
+import org.apache.poi.xssf.usermodel.XSSFCell;
+import org.apache.poi.xssf.usermodel.XSSFChart;
+import org.apache.poi.xssf.usermodel.XSSFClientAnchor;
+import org.apache.poi.xssf.usermodel.XSSFRow;
+import org.apache.poi.xssf.usermodel.XSSFSheet;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
+import org.apache.spark.sql.Row;
+import org.apache.spark.sql.RowFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ExcelReportTest {
+    private static final String FORMULA = "=1+1 _x0041_ {{items.name}} R&D";
+    private static final LocalDate DAY = LocalDate.of(2026, 3, 14);
+    private static final Map<String, ResultTable> RESULTS = Map.of(
+            "shops", table("shop", RowFactory.create("North"), RowFactory.create("South")),
+            "items",
+                    table(
+                            "shop name amount",
+                            RowFactory.create("North", "tea", 10),
+                            RowFactory.create("North", "rice", 30),
+                            RowFactory.create("South", "salt", 60)),
+            "none", table("amount"),
+            "many",
+                    table(
+                            "n",
+                            IntStream.rangeClosed(1, 300)
+                                    .mapToObj(n -> RowFactory.create(n))
+                                    .toArray(Row[]::new)),
+            "one",
+                    table(
+                            "text day clock third code zeros missing",
+                            RowFactory.create(
+                                    FORMULA, DAY, LocalTime.of(18, 0), 1 / 3.0, 12_345_678_901_234_567L, "007", null)));
+
+    @TempDir
+    private Path folder;
+
+    private final XSSFWorkbook template = new XSSFWorkbook();
+    private final XSSFSheet sheet = template.createSheet("Q1's data");
+
+    @Test
+    void formulasFollowRepeatedRows() throws IOException {
+        write(
+                sheet,
+                "No.|=2",
+                "=SUM(A1)+1|{{items.amount}}|=B2*B1|=SUM(B$2:B2)|=B2/B3|=B2/SUM($B$2:$B$2)",
+                "Total|=SUM(B2)|=SUMPRODUCT(A2:A2,B2:B2)|=\"B3 \"&LOG10(B3)");
+        write(template.createSheet("Cover"), "='Q1''s data'!B3+MAX('Q1''s data'!C2:C2)");
+        sheet.setArrayFormula("SUM(B2:B2*C2:C2)", CellRangeAddress.valueOf("E3"));
+        XSSFWorkbook filled = filled();
+
+        assertThat(lines(filled.getSheetAt(0)))
+                .containsExactly(
+                        "No.|2",
+                        "1|10|20|10|0.1|0.1",
+                        "2|30|60|40|0.3|0.3",
+                        "3|60|120|100|0.6|0.6",
+                        "Total|100|250|B3 2|9200");
+        assertThat(filled.getSheetAt(0).getRow(4).getCell(1).getCellFormula()).isEqualTo("SUM(B2:B4)");
+        assertThat(lines(filled.getSheet("Cover"))).containsExactly("220");
+    }
+
+    @Test
+    void totalsCountNeitherSubtotalsNorItemsTwice() throws IOException {
+        write(
+                sheet,
+                "{{#shops}}",
+                "{{items.name}}|{{items.amount}}",
+                "{{shops.shop}}|=SUM(B2:B2)",
+                "{{/shops}}",
+                "=SUM(B3:B3)|=SUM(B2:B2)|=AVERAGE(B3)");
+        assertThat(lines(filled().getSheetAt(0)))
+                .containsExactly("tea|10", "rice|30", "North|40", "salt|60", "South|60", "100|100|50");
+    }
+
+    @Test
+    void addsTheSubtotalsOfMoreGroupsThanAFunctionHasArguments() throws IOException {
+        write(sheet, "{{#many}}{{many.n}}", "=A1*2|{{/many}}", "=SUM(A2)");
+        assertThat(lines(filled().getSheetAt(0))).last().isEqualTo(Integer.toString(300 * 301));
+    }
+
+    @Test
+    void hidesWhatHasNoRows() throws IOException {
+        write(
+                sheet,
+                "{{none.amount}}",
+                "{{?none}}",
+                "=5",
+                "{{/none}}",
+                "=SUM(A1:A3)|{{^none}}empty{{/none}}|{{#shops}}{{shops.shop}};{{/shops}}");
+        sheet.getRow(4).createCell(3).setCellValue("{{|none}}Tax {{none.amount}}");
+        XSSFSheet filled = filled().getSheetAt(0);
+
+        assertThat(lines(filled)).containsExactly("0|empty|North;South;|Tax –");
+        assertThat(filled.getRow(0).getZeroHeight()).isTrue();
+        assertThat(filled.isColumnHidden(3)).isTrue();
+    }
+
+    @Test
+    void valuesKeepTheirTypesAndTextStaysText() throws IOException {
+        write(
+                sheet,
+                "{{one.text}}|{{one.day}}|{{one.clock}}|{{one.third}}|{{one.code}}|{{one.zeros}}|{{one.missing}}|On {{one.day}}");
+        sheet.getFooter().setLeft("{{one.text}}");
+        XSSFSheet filled = filled().getSheetAt(0);
+        XSSFRow row = filled.getRow(0);
+
+        assertThat(row.getCell(0).getCellType()).isEqualTo(CellType.STRING);
+        assertThat(row.getCell(0).getCellStyle().getQuotePrefixed()).isTrue();
+        assertThat(row.getCell(1).getLocalDateTimeCellValue()).isEqualTo(DAY.atStartOfDay());
+        assertThat(row.getCell(2).getNumericCellValue()).isEqualTo(0.75);
+        assertThat(row.getCell(3).getNumericCellValue()).isEqualTo(1 / 3.0);
+        assertThat(lines(filled).get(0))
+                .startsWith(FORMULA + "|14.03.2026|18:00:00|")
+                .endsWith("|12345678901234567|007||On 14.03.2026");
+        assertThat(filled.getFooter().getLeft()).endsWith("R&&D");
+    }
+
+    @Test
+    void mergedCellsFormatsAndPrintSettingsMoveWithTheirRows() throws IOException {
+        write(sheet, "Head", "{{items.name}}|{{items.amount}}", "|per piece", "Total");
+        Stream.of("A2:A3", "B3:C3", "A4:C4").map(CellRangeAddress::valueOf).forEach(sheet::addMergedRegion);
+        sheet.getRow(2).setHeightInPoints(33);
+        CellUtil.setCellStyleProperty(
+                sheet.getRow(1).getCell(1),
+                CellPropertyType.DATA_FORMAT,
+                template.createDataFormat().getFormat("0.00"));
+        template.setPrintArea(0, "$A$1:$C$4");
+        sheet.setRepeatingRows(CellRangeAddress.valueOf("1:1"));
+        sheet.setRowBreak(3);
+        sheet.getPrintSetup().setLandscape(true);
+        SheetConditionalFormatting rules = sheet.getSheetConditionalFormatting();
+        rules.addConditionalFormatting(
+                new CellRangeAddress[] {CellRangeAddress.valueOf("B2")},
+                rules.createConditionalFormattingRule("B2>$A$4"));
+        sheet.createDrawingPatriarch()
+                .createCellComment(new XSSFClientAnchor(0, 0, 0, 0, 0, 3, 2, 5))
+                .setString("Sign here");
+        XSSFSheet filled = filled().getSheetAt(0);
+
+        assertThat(lines(filled)).endsWith("salt|60.00", "|per piece", "Total");
+        assertThat(filled.getMergedRegions())
+                .extracting(cells -> cells.formatAsString())
+                .containsExactly("A2:A3", "A4:A5", "A6:A7", "B3:C3", "B5:C5", "B7:C7", "A8:C8");
+        assertThat(filled.getRow(6).getHeightInPoints()).isEqualTo(33);
+        assertThat(filled.getWorkbook().getPrintArea(0)).endsWith("!$A$1:$C$8");
+        assertThat(filled.getRepeatingRows().formatAsString()).isEqualTo("1:1");
+        assertThat(filled.getRowBreaks()).containsExactly(7);
+        assertThat(filled.getPrintSetup().getLandscape()).isTrue();
+        assertThat(filled.getCTWorksheet().xmlText()).contains("sqref=\"B2 B4 B6\"", "$A$8");
+        assertThat(filled.getCellComments()).containsOnlyKeys(new CellAddress("A8"));
+    }
+
+    @Test
+    void tablesAndChartsOfExcelGrowAndThoseOfTheFormAreDrawn() throws IOException {
+        write(sheet, "Name|Amount", "{{items.name}}|{{items.amount}}", "{{chart.amounts}}");
+        sheet.createTable(new AreaReference("A1:B2", SpreadsheetVersion.EXCEL2007));
+        XSSFChart chart = sheet.createDrawingPatriarch().createChart(new XSSFClientAnchor(0, 0, 0, 0, 0, 4, 5, 14));
+        XDDFChartData data = chart.createData(
+                ChartTypes.BAR,
+                chart.createCategoryAxis(AxisPosition.BOTTOM),
+                chart.createValueAxis(AxisPosition.LEFT));
+        data.addSeries(
+                XDDFDataSourcesFactory.fromStringCellRange(sheet, CellRangeAddress.valueOf("A2")),
+                XDDFDataSourcesFactory.fromNumericCellRange(sheet, CellRangeAddress.valueOf("B2")));
+        chart.plot(data);
+        XSSFSheet filled = filled().getSheetAt(0);
+
+        assertThat(filled.getTables().get(0).getCTTable().getRef()).isEqualTo("A1:B4");
+        assertThat(filled.getDrawingPatriarch().getCharts().get(0).getCTChart().xmlText())
+                .contains("$B$2:$B$4")
+                .doesNotContain("{{");
+        assertThat(filled.getDrawingPatriarch().getCTDrawing().getTwoCellAnchorList())
+                .extracting(anchor -> anchor.getFrom().getRow())
+                .containsExactly(6, 4);
+        assertThat(filled.getWorkbook().getAllPictures()).hasSize(1);
+    }
+
+    @Test
+    void remarksArePrintedAndTheSameResultsGiveTheSameBytes() throws IOException {
+        write(sheet, "{{items.name}}");
+        template.setPrintArea(0, "$A$1:$C$1");
+        ExcelReport report = report(saved());
+        byte[] bytes = report.fill("Title", () -> List.of("Not counted: 3 rows"));
+        XSSFWorkbook filled = new XSSFWorkbook(new ByteArrayInputStream(bytes));
+
+        assertThat(lines(filled.getSheetAt(0))).endsWith("salt", "Not counted: 3 rows");
+        assertThat(filled.getPrintArea(0)).endsWith("$A$1:$C$4");
+        assertThat(report.fill("Title", () -> List.of("Not counted: 3 rows"))).isEqualTo(bytes);
+    }
+
+    @Test
+    void namesTheMistakesOfATemplate() throws IOException {
+        write(sheet, "{{items.name}}", "=INFO(\"system\")");
+        assertThatThrownBy(this::filled).hasMessageContainingAll("Q1's data!A2", "INFO", "in a query");
+
+        write(sheet, "{{#shops}}", "{{items.nam}}");
+        assertThatThrownBy(this::filled).hasMessageContaining("{{#shops}} has no end");
+        assertThat(ExcelTemplate.problems(
+                        saved(), query -> new GivenResults().result(query).columns(), new GivenResults()::chart))
+                .containsExactly(
+                        "template.xlsx, Q1's data: {{items.nam}}: items has no column nam; it has shop, name, amount",
+                        "template.xlsx, Q1's data: {{#shops}} has no end");
+        for (Path other : List.of(
+                Files.writeString(folder.resolve("text.xlsx"), "no zip"),
+                Path.of("../reports/data-quality/template.docx"))) {
+            assertThatThrownBy(() -> report(other).fill("", List::of)).hasMessageContaining("is no Excel workbook");
+        }
+    }
+
+    private static void write(XSSFSheet sheet, String... rows) {
+        for (int row = 0; row < rows.length; row++) {
+            XSSFRow line = sheet.createRow(row);
+            for (String text : rows[row].split("\\|", -1)) {
+                XSSFCell cell = line.createCell(line.getPhysicalNumberOfCells());
+                if (text.startsWith("=")) {
+                    cell.setCellFormula(text.substring(1));
+                } else {
+                    cell.setCellValue(text);
+                }
+            }
+        }
+    }
+
+    /** As a viewer that does not calculate shows them. */
+    private static List<String> lines(XSSFSheet sheet) {
+        DataFormatter shown = new DataFormatter(Locale.ROOT);
+        shown.setUseCachedValuesForFormulaCells(true);
+        return IntStream.rangeClosed(0, sheet.getLastRowNum())
+                .mapToObj(row -> TemplateRow.cells(sheet.getRow(row)).stream()
+                        .map(shown::formatCellValue)
+                        .collect(Collectors.joining("|")))
+                .filter(line -> !line.isEmpty())
+                .toList();
+    }
+
+    private Path saved() throws IOException {
+        Path path = folder.resolve("template.xlsx");
+        try (OutputStream target = Files.newOutputStream(path)) {
+            template.write(target);
+        }
+        return path;
+    }
+
+    private XSSFWorkbook filled() throws IOException {
+        return new XSSFWorkbook(new ByteArrayInputStream(report(saved()).fill("Title", List::of)));
+    }
+
+    private static ExcelReport report(Path template) {
+        return new ExcelReport(template, new GivenResults(), new Formats("ru", Map.of()), "ru");
+    }
+
+    private static ResultTable table(String columns, Row... rows) {
+        return new ResultTable("", List.of(columns.split(" ", -1)), List.of(rows));
+    }
+
+    private static final class GivenResults implements Results {
+        @Override
+        public ResultTable result(String name) {
+            return Objects.requireNonNull(RESULTS.get(name), name);
+        }
+
+        @Override
+        public ChartFile chart(String name) {
+            LocalText none = new LocalText(Map.of());
+            return new ChartFile(
+                    ChartFile.Kind.COLUMNS,
+                    "items",
+                    "name",
+                    List.of("amount"),
+                    Map.of(),
+                    "",
+                    "",
+                    none,
+                    none,
+                    "",
+                    "",
+                    false,
+                    false,
+                    3);
+        }
+    }
+}
