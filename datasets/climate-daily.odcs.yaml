@@ -75,6 +75,7 @@ customProperties:
   - property: landfall.report
     value:
       form: climate-summary
+      title: {ru: Суточные наблюдения}
       columns:
         station: location
         time: date

@@ -55,6 +55,7 @@ customProperties:
   - property: landfall.report
     value:
       form: climate-summary
+      title: {ru: Часовые климатические нормы}
       columns:
         time: time
         temperature: temperature

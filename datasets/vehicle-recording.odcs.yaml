@@ -412,6 +412,7 @@ customProperties:
     value:
       form: recording-summary
       period: recording-overview
+      title: {ru: Испытательный заезд}
       columns:
         time: time
         phase: mode

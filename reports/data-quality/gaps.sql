@@ -1,7 +1,7 @@
 WITH incomplete AS (
-  SELECT title FROM completeness_by_file WHERE with_value < all_rows GROUP BY title, position ORDER BY position LIMIT 40
+  SELECT DISTINCT position FROM completeness_by_file WHERE with_value < all_rows ORDER BY position LIMIT 40
 )
-SELECT file, title, 100 - try_divide(100 * with_value, all_rows) AS missing
-FROM completeness_by_file JOIN incomplete USING (title)
+SELECT file, c.title, 100 - try_divide(100 * f.with_value, all_rows) AS missing
+FROM completeness_by_file f JOIN incomplete USING (position) JOIN columns c USING (position)
 WHERE (SELECT count(DISTINCT file) FROM completeness_by_file) > 1
 ORDER BY file, position

@@ -5,6 +5,7 @@ title:
 
 columns:
   time: {type: time, required: true}
+  date: {type: time}         # the day, if time is a time of day
   speed: {type: number}
   height: {type: number}
 
@@ -12,6 +13,10 @@ options:
   plots: {type: channels}   # what is drawn and listed; the first six unless chosen
 
 formats:
+  begins: "{{whole.pattern}}"
+  lasted: "{{whole.pattern}}"
+  lowest_at: "{{whole.pattern}}"
+  highest_at: "{{whole.pattern}}"
   top_speed: "0.0"
   top_height: "0"
 
@@ -21,6 +26,6 @@ charts:
     data: history
     x: time
     y: reading
+    xTitle: {en: Time, ru: Время}
     panels: name
-    elapsed: true
-    height: 16
+    height: 15

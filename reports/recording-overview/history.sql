@@ -1,3 +1,2 @@
-SELECT _file_id, channel_no, channel || CASE WHEN unit = '' OR endswith(channel, '[' || unit || ']')
-         OR endswith(channel, '(' || unit || ')') OR endswith(channel, ', ' || unit) THEN '' ELSE ', ' || unit END AS name, time, reading
-FROM readings
+SELECT _file_id, channel_no, (channel_no - 1) DIV 6 AS figure, l.label_and_unit AS name, time, reading
+FROM readings JOIN column_labels l USING (channel_no)

@@ -1,6 +1,13 @@
--- One row about the whole recording. Aim and conclusion come with the file, or are written by hand.
-SELECT min(time) AS begins, max(time) AS ends, max(time) - min(time) AS lasted, count(*) AS number,
-       coalesce((SELECT max(value) FROM parameters WHERE name LIKE '%.aim'), '______________________________') AS aim,
-       coalesce((SELECT max(value) FROM parameters WHERE name LIKE '%.conclusion'), '______________________________')
-         AS conclusion
-FROM rows
+-- One row about the whole recording. All times are written with its pattern: with as many decimals as the recording has,
+-- and with the day only if it lasts a day or more. Times without a date count from 1970-01-01.
+WITH whole AS (
+  SELECT min(time) AS begins, max(time) AS ends, count(*) AS number,
+         max(CASE WHEN micros % 1000000 = 0 THEN 0 WHEN micros % 100000 = 0 THEN 1 WHEN micros % 10000 = 0 THEN 2
+                  WHEN micros % 1000 = 0 THEN 3 ELSE 6 END) AS decimals
+  FROM (SELECT time, unix_micros(CAST(time AS TIMESTAMP)) AS micros FROM rows)
+)
+SELECT begins, ends, ends - begins AS lasted, number, begins AS started,
+       CAST(begins AS DATE) = DATE '1970-01-01' AS undated, if(language = 'ru', 'dd.MM.yyyy', 'yyyy-MM-dd') AS day_pattern,
+       CASE WHEN lasted < INTERVAL 1 DAY THEN '' WHEN undated THEN if(language = 'ru', 'сут. D ', "'day' D ") ELSE day_pattern || ' ' END
+       || 'HH:mm:ss' || if(decimals > 0, if(language = 'ru', ',', '.') || repeat('S', decimals), '') AS pattern
+FROM whole CROSS JOIN report

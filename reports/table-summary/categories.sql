@@ -7,5 +7,6 @@ WITH totals AS (
 )
 SELECT channel_no,
        CASE WHEN count(*) = 1 THEN max(category) ELSE if(r.language = 'ru', 'Прочие', 'Others') || ' (' || count(*) || ')' END AS category,
-       sum(number) AS number, sum(total) AS total, sum(total) / sum(number) AS mean
-FROM ranked CROSS JOIN report r GROUP BY channel_no, place, r.language ORDER BY channel_no, place
+       sum(number) AS number, sum(total) AS total, sum(total) / sum(number) AS mean, digits
+FROM ranked JOIN (SELECT channel_no, digits FROM figures) USING (channel_no) CROSS JOIN report r
+GROUP BY channel_no, place, digits, r.language ORDER BY channel_no, place

@@ -11,11 +11,11 @@ options:
   plots: {type: channels}    # columns with numbers; the first six unless chosen
 
 formats:
-  total: "#,##0.##"
+  total: "#,##0.*"
   number: "#,##0"
-  mean: "#,##0.##"
-  lowest: "#,##0.##"
-  highest: "#,##0.##"
+  mean: "#,##0.00"
+  lowest: "#,##0.*"
+  highest: "#,##0.*"
 
 charts:
   by_day:

@@ -69,17 +69,20 @@ class RecordingSummaryTest {
     @Test
     void listsThePhases() throws Exception {
         List<String> phases = DuckDbOracle.lines("WITH p AS (" + phases() + ") SELECT concat_ws('|', n, mode,"
-                + " " + time("b") + ", " + time("e") + ", '0:' || strftime(TIMESTAMP '2000-01-01' + (e - b), '%M:%S'),"
+                + " " + time("b") + ", " + time("e")
+                + ", '0:' || strftime(TIMESTAMP '2000-01-01' + (e - b), '%M:%S.%g')[:-3],"
                 + tenths("v") + ", " + whole("h0") + " || ' → ' || " + whole("h1") + ") FROM p ORDER BY n");
         assertThat(phases).hasSizeGreaterThan(10);
-        assertThat(document).containsSequence(phases);
+        assertThat(document)
+                .containsSequence(phases)
+                .contains("No.|Phase|Begins|Ends|Duration, h:min:s|Highest speed, km/h|Height at start → end, m");
     }
 
     @Test
     void listsTheExtremesOfEachChannelWithTheTimeTheyWereFirstReached() throws Exception {
         for (String channel : PLOTS) {
-            String line = DuckDbOracle.lines("SELECT concat_ws('|', " + shown("min(x)") + ", "
-                            + time("arg_min(time, (x, time))") + ", " + shown("max(x)") + ", "
+            String line = DuckDbOracle.lines("SELECT concat_ws('|', " + shown("min(x)", channel) + ", "
+                            + time("arg_min(time, (x, time))") + ", " + shown("max(x)", channel) + ", "
                             + time("arg_min(time, (-x, time))") + ") FROM (SELECT time, " + channel + " AS x FROM "
                             + rows
                             + ") WHERE x IS NOT NULL")
@@ -92,8 +95,8 @@ class RecordingSummaryTest {
     void listsTheExtremesOfEachPhaseWithSpeedAndHeightAtThatMoment() throws Exception {
         for (String channel : PLOTS) {
             List<String> lines = DuckDbOracle.lines("WITH p AS (" + phases() + ") SELECT concat_ws('|', "
-                    + shown("min(x)")
-                    + ", " + shown("max(x)") + ", " + time("arg_min(time, (-x, time))") + ", "
+                    + shown("min(x)", channel)
+                    + ", " + shown("max(x)", channel) + ", " + time("arg_min(time, (-x, time))") + ", "
                     + tenths("arg_min(speed, (-x, time))") + ", " + whole("arg_min(height, (-x, time))")
                     + ") FROM p JOIN (SELECT time, speed_kmh AS speed, altitude_m AS height, " + channel + " AS x FROM "
                     + rows + ") ON time BETWEEN b AND e WHERE x IS NOT NULL GROUP BY n ORDER BY n");
@@ -115,7 +118,7 @@ class RecordingSummaryTest {
                         "Table 2 – Extremes of the whole recording",
                         "Figure 1 – Vehicle speed, km/h",
                         "Figure 6 – Acceleration along, m/s²",
-                        "Table 3 – Extremes of each phase, with speed and height at that moment");
+                        "Table 3 – Extremes of each phase");
     }
 
     @Test
@@ -140,8 +143,8 @@ class RecordingSummaryTest {
         warehouse.sealWith(plan, values, file, new RowCounts(1, 1, 0, 0), part);
 
         assertThat(DocumentTexts.docx(document(report(file), "docx")))
-                .contains("Aim: Brakes {{x.y}}", "Heading|Rig 7", "Road|dry")
-                .containsSequence("Condition|Value", "plan.driver|" + FORMULA, "plan.gears.9|1.4", "plan.gears.10|0.7");
+                .contains("Aim: Brakes {{x.y}}", "Heading of the file|Rig 7", "Road|dry")
+                .containsSequence("Condition|Value", "Driver|" + FORMULA, "Gears 9|1.4", "Gears 10|0.7");
     }
 
     @Test
@@ -155,10 +158,11 @@ class RecordingSummaryTest {
 
         assertThat(first.report().title()).isEqualTo("Recordings: Vehicle recording, 2025-04-17 to 2025-04-18");
         assertThat(DocumentTexts.docx(document(first, "docx")))
-                .anyMatch(line -> line.matches("run-0417.csv\\|2025-04-17 09:30:00\\|0:04:59\\|2990\\|113.1\\|\\d+"))
-                .anyMatch(line -> line.matches("later.csv\\|2025-04-18 09:30:00\\|0:04:59\\|2990\\|123.1\\|\\d+"))
-                .anyMatch(line ->
-                        line.startsWith("Vehicle speed|km/h|0|run-0417.csv, 2025-04-17 09:30:00|123.09|later.csv, "));
+                .anyMatch(
+                        line -> line.matches("run-0417.csv\\|2025-04-17 09:30:00.0\\|0:04:59.9\\|2990\\|113.1\\|\\d+"))
+                .anyMatch(line -> line.matches("later.csv\\|2025-04-18 09:30:00.0\\|0:04:59.9\\|2990\\|123.1\\|\\d+"))
+                .anyMatch(line -> line.startsWith(
+                        "Vehicle speed|km/h|0.00|run-0417.csv, 2025-04-17 09:30:00.0|123.09|later.csv, "));
 
         FileRef corrected = TestWarehouse.file("vehicle-recording", "later.csv", 2);
         warehouse.seal(
@@ -205,7 +209,8 @@ class RecordingSummaryTest {
         Ready report = (Ready) warehouse.job(SPARK, datasets, outbox).run(new ReportScope.FileReport(file));
 
         assertThat(DocumentTexts.docx(document(report, "docx")))
-                .contains("2026-01-01 to 2026-01-03, 48:00:00", "level||0|2026-01-01|3|2026-01-03");
+                .contains(
+                        "Date: 2026-01-01 – 2026-01-03", "Duration: 48:00:00", "level||0.0|2026-01-01|3.0|2026-01-03");
     }
 
     @Test
@@ -220,8 +225,8 @@ class RecordingSummaryTest {
         List<String> points = DocumentTexts.xlsx(document(report(file), "xlsx"), "Chart data");
         assertThat(points)
                 .as("a time without a value, then that of the next channel")
-                .anyMatch(line -> line.matches("0:0[01]:\\d\\d\\|0:0[01]:\\d\\d\\|.*"))
-                .anyMatch(line -> line.startsWith("1:04:"));
+                .anyMatch(line -> line.matches("(2025-04-17 09:3[01]:[\\d.]+\\|){2}.*"))
+                .anyMatch(line -> line.startsWith("2025-04-17 10:34:"));
     }
 
     private static String laterRows(String speed) {
@@ -253,11 +258,13 @@ class RecordingSummaryTest {
         return "round((" + value + ")::DECIMAL(18,6), 0)::BIGINT";
     }
 
-    private static String shown(String value) {
-        return "regexp_replace(round((" + value + ")::DECIMAL(18,6), 3)::DECIMAL(18,3)::TEXT, '\\.?0+$', '')";
+    /** With the most decimals that a value of the channel has as text. */
+    private static String shown(String value, String channel) {
+        return "printf('%.' || (SELECT max(length(rtrim(split_part(" + channel + "::TEXT, '.', 2), '0'))) FROM " + rows
+                + ") || 'f', " + value + " + 0.0::DOUBLE)";
     }
 
     private static String time(String moment) {
-        return "regexp_replace(strftime(" + moment + ", '%Y-%m-%d %H:%M:%S.%f'), '\\.?0+$', '')";
+        return "strftime(" + moment + ", '%H:%M:%S.%g')[:-3]";
     }
 }

@@ -53,8 +53,8 @@ class TableSummaryTest {
 
         assertThat(DocumentTexts.docx(
                         outbox.resolve(report.report().documents().get(0).path())))
-                .contains("Amount|104|3.01|0.03|-100,000,000,000,000|100,000,000,000,000")
-                .containsSequence("South|2|2.01|1.01", "North|102|1|0.01");
+                .contains("Amount|104|3.01|0.03|-100,000,000,000,000.00|100,000,000,000,000.00")
+                .containsSequence("South|2|2.01|1.01", "North|102|1.00|0.01");
 
         FileRef shops = TestWarehouse.file("sales", "shops.csv", 1);
         String each =
@@ -64,7 +64,7 @@ class TableSummaryTest {
 
         assertThat(DocumentTexts.docx(
                         outbox.resolve(many.report().documents().get(0).path())))
-                .containsSequence("Shop 11|1|11|11", "Others (10)|10|55|5.5");
+                .containsSequence("Shop 11|1|11|11.00", "Others (10)|10|55|5.50");
     }
 
     @Test
@@ -82,13 +82,13 @@ class TableSummaryTest {
 
         Ready whole = (Ready) job.run(new ReportScope.FileReport(undated));
         assertThat(DocumentTexts.docx(DocumentTexts.of(folder, whole, "docx")))
-                .contains("Rows: 2", "Amount|2|8|4|1|7")
+                .contains("Rows: 2", "Amount|2|8|4.00|1|7")
                 .doesNotContain(remark);
 
         Optional<LocalDate> day = Optional.of(LocalDate.of(2026, 3, 1));
         Ready period = (Ready) job.run(TestWarehouse.period("sales", day, day, "c-1"));
         assertThat(DocumentTexts.docx(DocumentTexts.of(folder, period, "docx")))
-                .containsSubsequence("Rows: 2", remark, "Amount|2|90|45|40|50")
+                .containsSubsequence("Rows: 2", remark, "Amount|2|90|45.00|40|50")
                 .containsOnlyOnce(remark);
         assertThat(DocumentTexts.xlsx(DocumentTexts.of(folder, period, "xlsx"), "Figures"))
                 .contains(remark);

@@ -57,10 +57,14 @@ class UnreadableStorageTest {
     @Test
     void aDecimalIsNeverReadWithoutItsPoint() throws Exception {
         contract("decimal-before");
-        seal("decimal-before", "old.csv", "a", "1.5::DECIMAL(5,1) AS pressure, 'x' AS remark");
+        seal("decimal-before", "old.csv", "a", "2.5::DECIMAL(5,1) AS pressure, 'x' AS remark");
         seal("decimal-before", "new.csv", "b", "1.5::DOUBLE AS pressure, 'x' AS remark");
 
-        assertThat(refusal("decimal-before")).contains("pressure is number", "was decimal(5,1)", "old.csv");
+        seal("decimal-before", "whole.csv", "c", "2::BIGINT AS pressure");
+
+        Ready report = (Ready) job.run(all("decimal-before"));
+        assertThat(DocumentTexts.docx(DocumentTexts.of(documents, report, "docx")))
+                .containsExactly("2.5");
     }
 
     @Test

@@ -70,14 +70,16 @@ public final class ChartMaker {
         // What takes longer than a day is easier to find by its dates.
         boolean elapsed = file.elapsed() && times.getCount() > 0 && times.getMax() - times.getMin() <= DAY_MILLIS;
         double start = elapsed ? times.getMin() : 0;
+        String only = file.y().size() == 1 ? file.y().get(0) : "";
+        String ofLine = file.names().containsKey(only) ? texts.apply(named(file, only)) : yTitle;
         Map<String, List<Integer>> panels = by(points, rows, file.panels());
         List<Chart> charts = new ArrayList<>();
         panels.forEach((panel, own) -> {
-            String title = panel.isEmpty() ? yTitle : panel;
+            String title = panel.isEmpty() ? ofLine : panel;
             charts.add(new TimeChart(
                     title,
                     xTitle,
-                    title,
+                    panel.isEmpty() ? yTitle : panel,
                     elapsed || !hasDates ? Clock.ELAPSED : Clock.CALENDAR,
                     traces(file, points, own, start, title),
                     bands(file, scope, start),

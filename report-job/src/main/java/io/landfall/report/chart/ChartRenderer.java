@@ -165,6 +165,14 @@ final class ChartRenderer {
         }
         NumberAxis values = values(chart.yTitle());
         values.setAutoRangeIncludesZero(false);
+        DoubleSummaryStatistics range = chart.traces().stream()
+                .flatMap(trace -> trace.points().stream())
+                .mapToDouble(Point::y)
+                .filter(Double::isFinite)
+                .summaryStatistics();
+        if (range.getMin() == range.getMax()) { // or all labels of the axis would be the same
+            values.setAutoRangeMinimumSize(Math.max(2, Math.abs(range.getMax()) / 10));
+        }
         XYPlot plot = new XYPlot(lines, null, values, renderer);
         plot.setBackgroundPaint(Color.WHITE);
         plot.setOutlinePaint(GRID);
@@ -187,7 +195,7 @@ final class ChartRenderer {
         chart.limits().forEach(limit -> plot.addRangeMarker(limit(limit), Layer.FOREGROUND));
         if (chart.marksExtremes()) {
             markExtremes(chart, plot);
-            values.setUpperMargin(0.25);
+            values.setUpperMargin(chart.bands().isEmpty() ? 0.25 : 0.35);
             values.setLowerMargin(0.15);
             values.setAutoRangeStickyZero(false); // room for the label below a minimum of 0
         }

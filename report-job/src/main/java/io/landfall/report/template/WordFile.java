@@ -12,6 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.poi.UnsupportedFileFormatException;
 import org.apache.poi.ooxml.util.DocumentHelper;
 import org.apache.poi.openxml4j.exceptions.InvalidFormatException;
@@ -38,7 +40,8 @@ final class WordFile implements AutoCloseable {
     private final Document text;
     private final Map<PackagePart, Document> edges = new LinkedHashMap<>();
     private final Document styles;
-    private int pictures;
+    private final Map<PackagePart, CompletableFuture<byte[]>> pictures = new LinkedHashMap<>();
+    private CompletableFuture<byte[]> lastPicture = CompletableFuture.completedFuture(new byte[0]);
 
     private WordFile(OPCPackage file) throws InvalidFormatException, IOException, SAXException {
         this.file = file;
@@ -110,18 +113,27 @@ final class WordFile implements AutoCloseable {
                 .orElse(ofDocument);
     }
 
-    /** Keeps a picture, and returns the name by which the text refers to it. */
-    String addPicture(byte[] png) throws IOException {
+    /** Draws a picture in the background while further queries run, and returns the name by which the text refers to it. */
+    String addPicture(Supplier<byte[]> png) throws IOException {
         try {
             PackagePart picture = file.createPart(
-                    PackagingURIHelper.createPartName("/word/media/landfall" + ++pictures + ".png"), "image/png");
-            try (OutputStream target = picture.getOutputStream()) {
-                target.write(png);
-            }
+                    PackagingURIHelper.createPartName("/word/media/landfall" + (pictures.size() + 1) + ".png"),
+                    "image/png");
+            lastPicture = lastPicture.thenApplyAsync(before -> png.get());
+            pictures.put(picture, lastPicture);
             return main.addRelationship(picture.getPartName(), TargetMode.INTERNAL, RELATIONS + "image")
                     .getId();
         } catch (InvalidFormatException e) {
             throw new IOException("can't add a picture", e);
+        }
+    }
+
+    /** Waits for the pictures and stores them. */
+    void completePictures() throws IOException {
+        for (Map.Entry<PackagePart, CompletableFuture<byte[]>> picture : pictures.entrySet()) {
+            try (OutputStream target = picture.getKey().getOutputStream()) {
+                target.write(picture.getValue().join());
+            }
         }
     }
 

@@ -116,6 +116,7 @@ public final class WordReport implements AutoCloseable {
         for (Element place : Word.below(body, Word.DRAWING, "docPr")) {
             place.setAttribute("id", Integer.toString(id++));
         }
+        report.file.completePictures();
         return report;
     }
 
@@ -168,7 +169,7 @@ public final class WordReport implements AutoCloseable {
         charts.addAll(picture.get().charts());
         double height = picture.get().height();
         try {
-            String id = file.addPicture(picture.get().png().get());
+            String id = file.addPicture(picture.get().png());
             String xml = PICTURE.formatted((long) (width * EMU_A_POINT), (long) (height * EMU_A_POINT), id);
             Node run = DocumentHelper.readDocument(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8)))
                     .getDocumentElement();

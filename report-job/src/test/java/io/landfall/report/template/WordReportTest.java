@@ -28,6 +28,8 @@ import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.poi.xwpf.usermodel.XWPFParagraph;
 import org.apache.poi.xwpf.usermodel.XWPFTable;
+import org.apache.poi.xwpf.usermodel.XWPFTableCell;
+import org.apache.poi.xwpf.usermodel.XWPFTableRow;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
 import org.junit.jupiter.api.Test;
@@ -37,16 +39,21 @@ import org.junit.jupiter.api.io.TempDir;
 class WordReportTest {
     private static final String MARKUP = "<w:p/>&amp; {{phases.name}} =1+1";
     private static final Map<String, ResultTable> RESULTS = Map.of(
-            "phases", table("phases", "no, name, height", row(1, "climb", 12.345), row(2, "descent", 7.0)),
+            "large",
+            table("large", "sum", row(new BigDecimal("1234567890123.45"))),
+            "phases",
+            table("phases", "no, name, height", row(1, "climb", 12.345), row(2, "descent", 7.0)),
             "extremes",
-                    table(
-                            "extremes",
-                            "no, channel, highest, digits",
-                            row(1, "load", new BigDecimal("2.25"), 1),
-                            row(2, "load", new BigDecimal("1.05"), 1),
-                            row(2, "speed", new BigDecimal("300"), 0)),
-            "nothing", table("nothing", "x"),
-            "hostile", table("hostile", "text, day", row(MARKUP, LocalDate.of(2026, 1, 31))));
+            table(
+                    "extremes",
+                    "no, channel, highest, digits",
+                    row(1, "load", new BigDecimal("2.25"), 1),
+                    row(2, "load", new BigDecimal("1.05"), 1),
+                    row(2, "speed", new BigDecimal("300"), 0)),
+            "nothing",
+            table("nothing", "x"),
+            "hostile",
+            table("hostile", "text, day", row(MARKUP, LocalDate.of(2026, 1, 31))));
 
     @TempDir
     private Path folder;
@@ -133,6 +140,36 @@ class WordReportTest {
         });
 
         assertThat(lines(template, "en")).containsExactly("Phase climb!");
+    }
+
+    /** Fifteen digits and a point of Arial at 10 pt take 15 × 5.56 + 2.78 pt, which is 1724 twips, and the margins of a cell 216. */
+    @Test
+    void widensAColumnOrShrinksItsLettersSoThatNoNumberBreaks() throws IOException {
+        XWPFTableRow widened = fitted(4000, 1000);
+        assertThat(widened.getCell(1).getWidth()).isBetween(1940, 2000);
+        assertThat(widened.getCell(0).getWidth() + widened.getCell(1).getWidth())
+                .isEqualTo(5000);
+        assertThat(fitted(3000, 2000).getCell(1).getWidth()).isEqualTo(2000);
+
+        XWPFTableCell shrunk = fitted(1000, 1000).getCell(1);
+        double points = shrunk.getParagraphs().get(0).getRuns().get(0).getFontSizeAsDouble();
+        assertThat(172.4 * points + 216).isLessThan(shrunk.getWidth());
+    }
+
+    private XWPFTableRow fitted(int... widths) throws IOException {
+        Path template = template(document -> {
+            XWPFTable table = document.createTable(1, 2);
+            table.getCTTbl().addNewTblGrid();
+            for (int i = 0; i < 2; i++) {
+                table.getCTTbl().getTblGrid().addNewGridCol().setW(widths[i]);
+                table.getRow(0).getCell(i).setWidth(Integer.toString(widths[i]));
+                table.getRow(0).getCell(i).setText(i == 0 ? "Sum" : "{{large.sum}}");
+            }
+        });
+        return new XWPFDocument(new ByteArrayInputStream(written(template)))
+                .getTables()
+                .get(0)
+                .getRow(0);
     }
 
     @Test

@@ -136,7 +136,7 @@ abstract class ReleaseTrial {
                 .isEqualTo(200);
 
         Path report = system.awaitReport("sales");
-        assertThat(text(report)).contains("Rows: 8 ", " 1,351.5 ", "North 7 1,151.5 ", "Юг 1 200 ");
+        assertThat(text(report)).contains("Rows: 8 ", " 1,351.50 ", "North 7 1,151.50 ", "Юг 1 200.00 ");
     }
 
     @Test

@@ -1,0 +1,1 @@
+SELECT undated FROM whole WHERE undated

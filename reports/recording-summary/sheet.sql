@@ -1,0 +1,1 @@
+SELECT flight_sheet AS number FROM fields WHERE flight_sheet IS NOT NULL

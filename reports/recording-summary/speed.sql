@@ -1,0 +1,2 @@
+-- No row if the contract names no such column.
+SELECT if(unit = '', '', ', ' || unit) AS speed_unit FROM column_labels WHERE array_contains(roles, 'speed')
