@@ -146,7 +146,7 @@ class ContractToolsTest {
 
         assertThat(folder.resolve("bench.odcs.yaml"))
                 .content()
-                .contains("id: bench\n", "{form: recording-summary, columns: {time: time, phase: phase}}");
+                .contains("id: bench\n", "{form: recording-summary, columns: {time: time, phase: phase},");
     }
 
     @Test

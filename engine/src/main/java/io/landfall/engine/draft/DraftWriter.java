@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -19,8 +20,6 @@ import java.util.stream.Collectors;
 
 /** Writes a drafted contract as a document for people. */
 final class DraftWriter {
-    /** Names of a column with the phases of a recording, in English and Russian. */
-    private static final Set<String> PHASES = Set.of("phase", "faza", "rezhim");
 
     private static final int LONGEST_REMARK = 100;
     private static final Pattern PLAIN = Pattern.compile("\\p{L}[\\p{L}\\p{N} _./%²³°·-]*");
@@ -110,26 +109,17 @@ final class DraftWriter {
                 .filter(column ->
                         Set.of("date", "timestamp").contains(column.type().logicalType()))
                 .max(Comparator.comparing(ColumnDraft::required));
-        Optional<ColumnDraft> category = columns.stream()
-                .filter(column -> column.values() == Values.CHOICES)
-                .findFirst();
-        Optional<ColumnDraft> phase = columns.stream()
-                .filter(column -> column.type().logicalType().equals("string") && PHASES.contains(column.name()))
-                .findFirst();
-        boolean isRecording = (category.isEmpty() || phase.isPresent())
-                && time.filter(column ->
-                                column.type().logicalType().equals("timestamp") && column.values() == Values.UNIQUE)
-                        .isPresent();
+        Map<String, String> recording = DraftRecording.roles(columns);
+        boolean isRecording = !recording.isEmpty();
         List<String> named = new ArrayList<>();
-        time.ifPresent(column -> named.add("time: " + text(column.name())));
-        if (isRecording) {
-            phase.ifPresent(column -> named.add("phase: " + column.name()));
-        }
+        recording.forEach((role, column) -> named.add(role + ": " + text(column)));
+        time.filter(column -> !isRecording).ifPresent(column -> named.add("time: " + text(column.name())));
         List<String> lines = new ArrayList<>(List.of(
                 "  - property: landfall.report",
                 "    value: {form: " + (isRecording ? "recording-summary" : ReportBinding.TABLE_FORM)
                         + (named.isEmpty() ? "" : ", columns: {" + String.join(", ", named) + "}")
-                        + (DraftTotals.isRussian(columns) ? ", language: ru" : "") + "}"));
+                        + (DraftTotals.isRussian(columns) ? ", language: ru" : "")
+                        + (isRecording ? ", period: recording-overview" : "") + ", outbox: fileName}"));
         if (!isRecording) {
             lines.add(
                     "  - property: landfall.overview    # amounts and quantities are added up; prices, rates and readings are not");

@@ -25,6 +25,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -281,6 +282,23 @@ class ContractDraftTest {
                 .doesNotContain("trailer")
                 .contains("{form: table-totals, columns: {time: data}, language: ru", "category: magazin}");
         assertThat(draft("Продажи_12.csv", sales.toString()).yaml()).doesNotContain("trailer");
+    }
+
+    @Test
+    void aRecordingWithTimesOfDayGetsTheFormsOfRecordings() throws IOException {
+        String rows = IntStream.range(0, 90)
+                .mapToObj(row -> "%tT;%d,5;%d\n".formatted(LocalTime.of(23, 59).plusSeconds(row), row, 7 * row))
+                .collect(Collectors.joining());
+        String dated = rows.replaceAll("(?m)^", "14.03.2026;");
+
+        assertThat(draft("flight.csv", "Время;Vпр (км/ч);Высота (м)\n" + rows).yaml())
+                .contains("{form: recording-summary, columns: {time: vremya, speed: vpr, height: vysota}, language: ru,"
+                        + " period: recording-overview, outbox: fileName}");
+        assertThat(draft("rig.csv", "Дата;Время;Давление (бар);Т1 (°C)\n" + dated)
+                        .yaml())
+                .contains("{form: recording-summary, columns: {time: vremya, date: data}");
+        assertThat(draft("sales.csv", "Дата;Время;Сумма;Количество\n" + dated).yaml())
+                .contains("{form: table-totals, columns: {time: data}", "outbox: fileName}");
     }
 
     @Test
