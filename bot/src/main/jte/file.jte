@@ -4,6 +4,7 @@
 @import io.landfall.bot.file.FileView
 @import io.landfall.bot.text.Texts
 @import io.landfall.bot.report.Reports
+@import io.landfall.bot.report.Standing
 @import io.landfall.contract.event.EventData.Document
 @import io.landfall.bot.file.FileCommandButton
 @import io.landfall.contract.ledger.RejectedLine
@@ -19,7 +20,7 @@
 @param long unusual
 @param List<FileView> generations
 @param Optional<FileView> successor
-@param List<Reports.Made> reports
+@param List<Standing> reports
 @template.layout(texts = texts, person = person, title = file.file().name(), assets = List.of("picture.js", "picture.css"), content = @`
   <p class="back"><a href="/">${texts.get("files")}</a></p>
   <h1><bdi>${file.file().name()}</bdi></h1>
@@ -91,8 +92,9 @@
   @endif
   @if(!reports.isEmpty())
     <h2>${texts.get("report")}</h2>
+    @for(Standing standing : reports)@template.outdated.mark(texts = texts, standing = standing)@endfor
     <p class="actions">
-      @for(Reports.Made made : reports)
+      @for(Reports.Made made : reports.stream().map(Standing::made).toList())
         @if(made.present().isEmpty())<span class="hint">${texts.get("gone.documents")}</span>@endif
         @for(Document document : made.present())
           <a class="button" href="/reports/${made.report().reportId()}/${document.kind()}">${document.kind().toUpperCase()}</a>

@@ -1,12 +1,14 @@
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.report.Reports
+@import io.landfall.bot.report.Standing
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.event.EventData.Dataset
 @import io.landfall.contract.event.EventData.Document
 @import java.util.List
 @param Texts texts
 @param Person person
-@param List<Reports.Made> reports
+@param List<Standing> reports
+@param int next
 @param List<Dataset> datasets
 @template.layout(texts = texts, person = person, title = texts.get("reports"), content = @`
   <h1>${texts.get("reports")}</h1>
@@ -31,9 +33,11 @@
     <table class="files">
       <thead><tr><th scope="col">${texts.get("report")}</th><th scope="col">${texts.get("days")}</th><th scope="col">${texts.get("documents")}</th><th scope="col">${texts.get("time")}</th></tr></thead>
       <tbody>
-        @for(Reports.Made made : reports)
+        @for(Standing standing : reports)
+        !{Reports.Made made = standing.made();}
           <tr>
-            <td><bdi>${made.report().title()}</bdi>@if(made.report().revision() > 1)<small>${texts.get("report.revision", made.report().revision())}</small>@endif@if(made.report().file().isPresent())<small><a href="/files/${made.report().file().get().key()}"><bdi>${made.report().file().get().name()}</bdi></a></small>@endif</td>
+            <td><bdi>${made.report().title()}</bdi>@if(made.report().revision() > 1)<small>${texts.get("report.revision", made.report().revision())}</small>@endif@if(made.report().file().isPresent())<small><a href="/files/${made.report().file().get().key()}"><bdi>${made.report().file().get().name()}</bdi></a></small>@endif
+              @template.outdated.mark(texts = texts, standing = standing)</td>
             <td>${texts.day(made.report().from())} … ${texts.day(made.report().to())}</td>
             <td class="documents">
               @if(made.present().isEmpty())<span class="hint">${texts.get("gone.documents")}</span>@endif
@@ -46,5 +50,6 @@
         @endfor
       </tbody>
     </table>
+    @if(next > 0)<p class="pages"><a href="/reports?from=${next}">${texts.get("outdated.older")}</a></p>@endif
   @endif
 `)

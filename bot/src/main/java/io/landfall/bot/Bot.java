@@ -1,6 +1,8 @@
 package io.landfall.bot;
 
 import io.javalin.router.JavalinDefaultRoutingApi;
+import io.landfall.bot.report.ReadReports;
+import io.landfall.bot.totals.FileDays;
 import io.landfall.bot.command.BotCommand;
 import io.landfall.bot.command.ButtonAction;
 import io.landfall.bot.command.Commands;
@@ -378,7 +380,11 @@ final class Bot implements AutoCloseable {
         return mails;
     }
 
-    ExpiredRows expiredRows() {
+    ReadReports readReports() { return new ReadReports(database, reports, new OutboxDocuments(settings.outbox()), settings.eraseAfter(), changes, clock); }
+
+FileDays fileDays() { return new FileDays(database, settings.rows(), datasets, changes::touch); }
+
+ExpiredRows expiredRows() {
         return new ExpiredRows(datasets, hdfs, changes);
     }
 
@@ -434,7 +440,9 @@ final class Bot implements AutoCloseable {
         work("waiting-files", waitingFiles::check);
         work("upload-leftovers", () -> senderInbox.removeLeftovers(datasets));
         work("gone-documents", goneDocuments()::check);
-        work("expired-rows", expiredRows()::check);
+        work("read-reports", readReports()::readNew);
+work("file-days", fileDays()::findNew);
+work("expired-rows", expiredRows()::check);
         workers.add(BackgroundWorker.start("schedules", datasets.changes(), watchDatasets::look));
         work("forget-updates", answerUpdates::forgetOld);
         work("forget-events", takeEvents::forgetOld);

@@ -200,7 +200,7 @@ public final class FilePages implements WebFeature {
                         "generations",
                         generations,
                         "reports",
-                        database.inTransaction(transaction -> reports.of(transaction, file))));
+                        database.inTransaction(transaction -> reports.standings(transaction, reports.of(transaction, file)))));
     }
 
     private String remark(FileState state, Texts texts) {

@@ -1,5 +1,6 @@
 package io.landfall.bot.report;
 
+import io.landfall.bot.web.Visitors;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
@@ -49,12 +50,14 @@ public final class ReportPages implements WebFeature {
         routes.get("/reports", this::list);
         routes.post("/reports", this::request);
         new FieldPages(database, reports, commands).addTo(routes);
-        routes.get("/reports/{id}/{kind}", this::document);
+        new StandingPages(database, reports, outbox, commands).addTo(routes);
+routes.get("/reports/{id}/{kind}", this::document);
     }
 
     private void list(Context context) {
-        List<Reports.Made> newest = database.inTransaction(transaction -> reports.newest(transaction, MAX_LISTED));
-        Pages.show(context, "reports", Map.of("reports", newest, "datasets", datasets.all()));
+        int from = Optional.ofNullable(context.queryParam("from")).filter(number -> number.matches("\\d{1,8}")).map(Integer::parseInt).orElse(0);
+List<Standing> newest = database.inTransaction(transaction -> reports.standings(transaction, reports.newest(transaction, Visitors.of(context), from, MAX_LISTED + 1)));
+Pages.show(context, "reports", Map.of("reports", newest.stream().limit(MAX_LISTED).toList(), "next", newest.size() > MAX_LISTED ? from + MAX_LISTED : 0, "datasets", datasets.all()));
     }
 
     private void request(Context context) throws IOException, InterruptedException {

@@ -1,0 +1,33 @@
+package io.landfall.bot.report;
+
+import java.time.LocalDate;
+import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.stream.Collectors;
+/**
+ * What a report was made of.
+ *
+ * @param keys of the generations that it has read
+ * @param timeColumn the column by which rows belong to its days; empty if there is none, or if that is not known
+ * @param firstDay of the rows that it shows, which may be before its own days; empty if there is no limit
+ * @param unused ids of the files that it has read and that had no rows within its days
+ */
+record ReportBasis(Set<String> keys, String timeColumn, Optional<LocalDate> firstDay, Set<String> unused) {
+/** Reads the record beside a report's documents. Records of 1.0 name no unused files, and those of 0.1 no files at all. */
+static Optional<ReportBasis> of(JsonNode record) {
+if (!record.has("madeFrom")) { return Optional.empty(); }
+Set<String> unused = new TreeSet<>();
+record.at("/coverage/unusedFiles").forEach(id -> unused.add(id.asText()));
+return Optional.of(new ReportBasis(new TreeSet<>(record.at("/madeFrom/files").findValuesAsText("key")), record.at("/coverage/timeColumn").asText(), Optional.ofNullable(record.at("/coverage/firstDay").textValue()).map(LocalDate::parse), unused));
+}
+
+/** The newest generation that it has read of each file, by the file's id. */
+Map<String, Integer> generations() {
+return keys.stream().filter(key -> key.matches("\\w+-g\\d{1,9}")).collect(Collectors.toMap(key -> key.substring(0, key.indexOf('-')), ReportBasis::generation, Math::max));
+}
+
+static int generation(String key) { return Integer.parseInt(key.substring(key.lastIndexOf('g') + 1)); }
+}
