@@ -85,6 +85,9 @@
     <flyway.version>13.12.0</flyway.version>
     <postgresql.version>42.7.13</postgresql.version>
     <fastexcel.version>0.19.0</fastexcel.version>
+    <spring-security.version>6.5.7</spring-security.version>
+    <bouncycastle.version>1.84</bouncycastle.version>
+    <commons-logging.version>1.3.5</commons-logging.version>
     <jsoup.version>1.22.2</jsoup.version>
     <sods.version>1.6.8</sods.version>
     <poi.version>5.5.1</poi.version>
@@ -474,6 +477,16 @@
         <groupId>org.dhatim</groupId>
         <artifactId>fastexcel-reader</artifactId>
         <version>${fastexcel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.security</groupId>
+        <artifactId>spring-security-crypto</artifactId>
+        <version>${spring-security.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jsoup</groupId>

@@ -22,13 +22,13 @@
   <section id="drop" class="drop" aria-label="${texts.get("upload.choose")}" data-sent="${texts.get("upload.sent")}" data-failed="${texts.get("upload.failed")}">
     <label>${texts.get("upload.dataset")}
       <select id="dataset">
-        <option value="">${texts.get("upload.new")}</option>
-        @for(Dataset dataset : datasets.all())
+        @if(person.seesAll())<option value="">${texts.get("upload.new")}</option>@endif
+        @for(Dataset dataset : datasets.seenBy(person))
           <option value="${dataset.dataset()}" selected="${dataset.dataset().equals(list.dataset())}">${datasets.title(dataset.dataset())}</option>
         @endfor
       </select>
     </label>
-    @for(Dataset dataset : datasets.all())
+    @for(Dataset dataset : datasets.seenBy(person))
       @if(!datasets.senders(dataset.dataset()).all().isEmpty())
         <label id="senders-of-${dataset.dataset()}" hidden>${texts.get("overview.sender")}
           <select>

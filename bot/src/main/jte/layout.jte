@@ -1,11 +1,13 @@
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.text.Texts
+@import io.landfall.bot.web.Pages
 @import java.util.List
 @param Texts texts
 @param Person person
 @param String title
 @param List<String> assets = java.util.List.of()
 @param gg.jte.Content content
+!{boolean isKnown = !person.equals(Person.ANONYMOUS);}
 <!doctype html>
 <html lang="${texts.language()}">
 <head>
@@ -15,7 +17,7 @@
   <title>${title} – Landfall</title>
   <link rel="icon" href="/assets/icon.svg">
   <link rel="stylesheet" href="/assets/page.css">
-  <script src="/assets/page.js" defer></script>
+  @if(isKnown)<script src="/assets/page.js" defer></script>@endif
   @for(String asset : assets)
     @if(asset.endsWith(".css"))
       <link rel="stylesheet" href="/assets/${asset}">
@@ -29,13 +31,15 @@
   <header>
     <a class="brand" href="/">Landfall</a>
     <nav aria-label="${texts.get("pages")}">
-      @for(String page : List.of("files", "datasets", "tables", "reports", "system"))
-        <a class="${page.equals("system") ? "admins" : ""}" href="${page.equals("files") ? "/" : "/" + page}" aria-current="${title.equals(texts.get(page)) ? "page" : "false"}">${texts.get(page)}</a>
+      @for(String page : Pages.menu(person))
+        !{String name = texts.get(page.equals("people") ? "account.people" : page);}
+        <a href="${page.equals("files") ? "/" : "/" + page}" aria-current="${title.equals(name) ? "page" : "false"}">${name}</a>
       @endfor
     </nav>
-    <form class="languages" method="post">
+    @if(person.id() != 0)<a href="/account">${texts.get("account.own")}</a>@endif
+    <form class="languages" method="${isKnown ? "post" : "get"}">
       @for(String language : Texts.LANGUAGES)
-        <button formaction="/language/${language}" lang="${language}" aria-label="${texts.get("language." + language)}" aria-pressed="${language.equals(texts.language()) ? "true" : "false"}">${language}</button>
+        <button formaction="${isKnown ? "/language/" + language : null}" name="language" value="${language}" lang="${language}" aria-label="${texts.get("language." + language)}" aria-pressed="${language.equals(texts.language()) ? "true" : "false"}">${language}</button>
       @endfor
     </form>
   </header>

@@ -7,6 +7,7 @@
 @import io.landfall.bot.mount.Mounts
 @import io.landfall.bot.service.Services
 @import io.landfall.bot.text.Texts
+@import io.landfall.contract.message.Message
 @import java.net.URI
 @import java.util.List
 @import java.util.Map
@@ -14,6 +15,7 @@
 @param Texts texts
 @param Person person
 @param Map<String, URI> tools
+@param Optional<Message> unsafe
 @param List<Services.Service> services
 @param Optional<Mounts.Mount> inbox
 @param FileStates.Totals today
@@ -25,6 +27,9 @@
 @param List<CommandRecords.Recorded> commands
 @template.layout(texts = texts, person = person, title = texts.get("system"), content = @`
   <h1>${texts.get("system")}</h1>
+  @if(unsafe.isPresent())
+    <p class="message partly"><span class="state">${texts.get("account.unsafe")}</span> ${texts.said(unsafe.get())}</p>
+  @endif
   @for(MailFailures.Failure mail : unsent)
     <p class="message failed"><span class="state">${texts.get("mail")}</span><br><bdi>${mail.inWords(texts)}</bdi></p>
   @endfor

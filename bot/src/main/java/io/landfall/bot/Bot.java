@@ -1,5 +1,6 @@
 package io.landfall.bot;
 
+import io.landfall.bot.account.WebAccounts;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.report.ReadReports;
 import io.landfall.bot.totals.FileDays;
@@ -147,7 +148,7 @@ final class Bot implements AutoCloseable {
     private final OpenQuestions questions;
     private final PausedDatasets paused;
     private final Reports reports;
-    private final Visitors visitors;
+    private final WebAccounts accounts;
     private final InboxFolder inbox;
     private final SenderInbox senderInbox;
     private final PageChanges changes;
@@ -194,7 +195,7 @@ final class Bot implements AutoCloseable {
         this.paused = new PausedDatasets();
         this.reports = new Reports();
 
-        this.visitors = new Visitors(database, persons, messages, settings.webAddress(), settings.here(), clock);
+        this.accounts = new WebAccounts(database, persons, settings.web(), clock);
         this.commands = chatCommands();
         this.rejectsButton = new RejectsButton(files, pending, messages);
         this.inbox = new InboxFolder(settings.inbox(), settings.sentinel());
@@ -232,7 +233,7 @@ final class Bot implements AutoCloseable {
                 new LanguageCommand(messages)));
 
         explained.addAll(operatingCommands());
-        explained.add(visitors);
+        explained.add(accounts.chatCommand(settings.here()));
         return withHelp(explained);
     }
 
@@ -255,7 +256,7 @@ final class Bot implements AutoCloseable {
 
     private List<WebFeature> webFeatures() {
         return List.of(
-                visitors,
+                accounts.pages(webCommands, datasets, messages),
                 changes,
                 webCommands,
                 Pages.language(),
@@ -276,7 +277,7 @@ final class Bot implements AutoCloseable {
                 new PicturePages(settings.rows(), datasets),
                 new TablePages(settings.rows()),
                 new ReportPages(database, reports, datasets, new OutboxDocuments(settings.outbox()), webCommands),
-                new SystemPage(database, clock, settings.tools(), messages, mails, webCommands));
+                new SystemPage(database, clock, settings.tools(), settings.web(), messages, mails, webCommands));
     }
 
     private void addLinks(JavalinDefaultRoutingApi routes) {
@@ -302,7 +303,7 @@ final class Bot implements AutoCloseable {
                 new CommandResultNotifier(pending, paused),
                 new OwnCommands(
                         Map.of(
-                                Verb.DISMISS,
+                                Verb.LOGIN, accounts.handler(), Verb.DISMISS,
                                 new Attention(datasets),
                                 Verb.EXCUSE,
                                 new Excuses(datasets),
@@ -394,7 +395,7 @@ ExpiredRows expiredRows() {
 
     /** Serves the pages on a port; 0 for any free one. */
     WebServer pages(int port) {
-        return new WebServer(pages, settings.webHost(), port);
+        return new WebServer(pages, settings.web(), port);
     }
 
     /** The messages that people see. */

@@ -78,7 +78,8 @@ public final class BotMain {
             Bot bot = new Bot(database, settings, clock);
             BotMetrics metrics = new BotMetrics(database, bot.messages(), clock);
             WebServer pages = bot.pages(settings.webPort());
-            LOG.info("bot: pages at http://127.0.0.1:{}/", pages.port());
+            LOG.info("bot: pages at {}", settings.webAddress().orElse(settings.here()));
+settings.web().warning().ifPresent(warning -> LOG.warn("{}", warning.english()));
             ConsumeEvents events = new ConsumeEvents(consumer(settings), bot.takeEvents(), clock);
             try (KafkaEventSink publisher = new KafkaEventSink(producer(settings));
                     events;
@@ -86,7 +87,8 @@ public final class BotMain {
                     pages;
                     BotMetrics registered = metrics.register()) {
                 bot.start(publisher);
-                bot.work("consume", events::takeNext);
+                bot.work("certificate", pages::renewCertificate);
+bot.work("consume", events::takeNext);
                 bot.work("copy", () -> copies.write(database));
                 talk(settings, api, bot, registered, events, shutdown);
             }

@@ -1,5 +1,7 @@
 package io.landfall.bot;
 
+import java.util.function.Supplier;
+import io.landfall.contract.settings.WebAccess;
 import io.landfall.bot.mail.MailAccount;
 import io.landfall.bot.table.RowsDatabase;
 import io.landfall.bot.text.Texts;
@@ -35,8 +37,8 @@ import java.util.Set;
  * @param eraseAfter how long the job keeps the copies of a withdrawn file
  * @param hdfs Landfall's root on HDFS
  * @param webHdfs the NameNode's HTTP address
- * @param webPort port of the pages, on loopback
- * @param webAddress where people on other machines see the pages, if they do
+ * @param webPort port of the pages
+ * @param web how people reach the pages
  * @param rows where the rows that count can be asked for
  * @param tools pages of other software on this machine, by its name
  */
@@ -57,7 +59,7 @@ public record BotSettings(
         URI hdfs,
         URI webHdfs,
         int webPort,
-        Optional<URI> webAddress,
+        WebAccess web,
         RowsDatabase rows,
         Map<String, URI> tools) {
     private static final String TOKEN = "[A-Za-z0-9:_-]{1,200}";
@@ -98,10 +100,7 @@ public record BotSettings(
             problems.add(Setting.LANGUAGE.variable() + "=" + language + ": must be one of "
                     + String.join(", ", Texts.LANGUAGES));
         }
-        Optional<URI> webAddress = address(settings, Setting.WEB_ADDRESS);
-        if (webAddress.filter(address -> !isWeb(address)).isPresent()) {
-            problems.add(Setting.WEB_ADDRESS.variable() + ": must be http://host:port or https://host");
-        }
+        Optional<WebAccess> web = part(() -> WebAccess.of(settings), problems);
         if (!problems.isEmpty()) {
             throw new InvalidSettingsException(problems);
         }
@@ -122,12 +121,18 @@ public record BotSettings(
                 settings.uri(Setting.HDFS),
                 settings.uri(Setting.WEBHDFS),
                 settings.count(Setting.PORT_WEB),
-                webAddress,
-                new RowsDatabase(settings.text(Setting.POSTGRES), settings.text(Setting.POSTGRES_READER_PASSWORD)),
-                webAddress.map(BotSettings::behindProxy).orElseGet(() -> onThisMachine(settings)));
+                web.orElseThrow(), new RowsDatabase(settings.text(Setting.POSTGRES), settings.text(Setting.POSTGRES_READER_PASSWORD)),
+                web.flatMap(WebAccess::address).filter(any -> isOnSwarm(settings)).map(BotSettings::behindProxy).orElseGet(() -> onThisMachine(settings)));
     }
 
-    private static Map<String, URI> onThisMachine(Settings settings) {
+    /** Reads a group of settings, or adds what is wrong with it. */
+private static <T> Optional<T> part(Supplier<T> reader, List<String> problems) {
+try { return Optional.of(reader.get()); } catch (InvalidSettingsException e) { problems.add(String.valueOf(e.getMessage())); return Optional.empty(); }
+}
+
+private static boolean isOnSwarm(Settings settings) { return !"127.0.0.1".equals(settings.uri(Setting.WEBHDFS).getHost()); }
+
+private static Map<String, URI> onThisMachine(Settings settings) {
         return Map.of(
                 "Flink",
                 URI.create("http://127.0.0.1:" + settings.count(Setting.PORT_FLINK) + "/"),
@@ -149,10 +154,8 @@ public record BotSettings(
         return URI.create("http://127.0.0.1:" + webPort + "/");
     }
 
-    /** Address that the pages listen at. Where other machines see them, a proxy stands before them. */
-    String webHost() {
-        return webAddress.isPresent() ? "0.0.0.0" : "127.0.0.1";
-    }
+    /** Where people on other machines see the pages, if they do. */
+public Optional<URI> webAddress() { return web.address(); }
 
     @Override
     public String toString() {

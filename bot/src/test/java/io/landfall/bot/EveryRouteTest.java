@@ -2,7 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.person.SecretCode;
+import io.landfall.contract.text.SecretCode;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;

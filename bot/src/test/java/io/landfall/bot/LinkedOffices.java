@@ -1,6 +1,6 @@
 package io.landfall.bot;
 
-import io.landfall.bot.person.SecretCode;
+import io.landfall.contract.text.SecretCode;
 import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Command;

@@ -1,5 +1,6 @@
 package io.landfall.bot;
 
+import io.landfall.contract.settings.WebAccess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -58,7 +59,10 @@ final class LoneBot implements AutoCloseable {
     }
 
     /** A bot that sends mail with this account. */
-    LoneBot(Path folder, URI webHdfs, Optional<URI> webAddress, RowsDatabase rows, MailAccount mail, Long... chats) {
+    LoneBot(Path folder, URI webHdfs, Optional<URI> webAddress, RowsDatabase rows, MailAccount mail, Long... chats) { this(folder, webHdfs, new WebAccess(webAddress, "127.0.0.1", Optional.empty()), rows, mail, chats); }
+
+/** A bot whose pages are reached in this way. */
+LoneBot(Path folder, URI webHdfs, WebAccess web, RowsDatabase rows, MailAccount mail, Long... chats) {
         BotSettings settings = new BotSettings(
                 "local",
                 URI.create("http://127.0.0.1"),
@@ -75,8 +79,7 @@ final class LoneBot implements AutoCloseable {
                 Duration.ofDays(7),
                 URI.create("hdfs://127.0.0.1/landfall"),
                 webHdfs,
-                0,
-                webAddress,
+                0, web,
                 rows,
                 Map.of("Flink", URI.create("http://127.0.0.1:2/")));
         database = TestDatabase.open(folder);

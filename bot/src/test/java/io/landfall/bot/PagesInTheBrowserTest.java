@@ -1,5 +1,6 @@
 package io.landfall.bot;
 
+import io.landfall.contract.settings.WebAccess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.contracts.MessagePages;
@@ -199,7 +200,7 @@ final class PagesInTheBrowserTest {
             routes.before(context -> context.attribute("person", new Person(0, "", Role.ADMIN, List.of())));
             routes.get("/", context -> Pages.show(context, "messages", values));
         };
-        try (WebServer its = new WebServer(List.of(page), "127.0.0.1", 0)) {
+        try (WebServer its = new WebServer(List.of(page), new WebAccess(Optional.empty(), "127.0.0.1", Optional.empty()), 0)) {
             browser.driver().get("http://127.0.0.1:" + its.port() + "/");
             assertThat(PageFit.problems(browser, "messages")).isEmpty();
         }

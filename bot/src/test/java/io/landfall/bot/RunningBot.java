@@ -1,5 +1,7 @@
 package io.landfall.bot;
 
+import io.landfall.contract.settings.Settings;
+import io.landfall.contract.settings.WebAccess;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.mail.MailAccount;
 import io.landfall.bot.report.OutboxDocuments;
@@ -55,8 +57,7 @@ final class RunningBot implements AutoCloseable {
                 Duration.ofDays(7),
                 URI.create("hdfs://127.0.0.1/landfall"),
                 URI.create("http://127.0.0.1:1"),
-                0,
-                Optional.empty(),
+                0, WebAccess.of(Settings.of(Map.of())),
                 new RowsDatabase("", ""),
                 Map.of());
         database = TestDatabase.open(folder);

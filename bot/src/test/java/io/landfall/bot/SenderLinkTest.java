@@ -3,7 +3,7 @@ package io.landfall.bot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.dataset.Datasets;
-import io.landfall.bot.person.SecretCode;
+import io.landfall.contract.text.SecretCode;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.upload.InboxFolder;
 import io.landfall.bot.upload.SenderInbox;

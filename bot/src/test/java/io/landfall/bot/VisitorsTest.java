@@ -126,9 +126,9 @@ class VisitorsTest {
     }
 
     @Test
-    void leavesPeopleWithSomeDatasetsToTheBot() throws Exception {
+    void letsInPeopleWithSomeDatasets() throws Exception {
         says(7, says(LoneBot.CHAT, "/invite sender climate-daily", INVITATION), Pattern.compile("Landfall"));
         HttpClient browser = browser();
-        assertThat(ask(browser, "POST", says(7, "/web", LINK)).body()).doesNotContain("weather.csv");
+        assertThat(ask(browser, "POST", says(7, "/web", LINK)).body()).contains("weather.csv").doesNotContain("climate-hourly");
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.cli;
 
+import io.landfall.cli.start.LoginCommand;
 import io.landfall.cli.Word.Needs;
 import io.landfall.cli.context.CommandContext;
 import io.landfall.cli.context.LocalContext;
@@ -146,7 +147,8 @@ public final class CommandTree {
             case ANSWER -> new AnswerCommand(context);
             case ACCEPT -> new AcceptCommand(context);
             case CONTRACTS -> new ContractsCommand(context);
-            case BACKUP -> new BackupCommand(context);
+            case LOGIN -> new LoginCommand(context);
+case BACKUP -> new BackupCommand(context);
             case DEPLOYMENTS -> new DeploymentsCommand(context);
             case REDEPLOY -> new RedeployCommand(context);
             case DRAFT -> VerbLine.literal(new DraftCommand(local().tools()));

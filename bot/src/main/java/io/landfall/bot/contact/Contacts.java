@@ -1,7 +1,7 @@
 package io.landfall.bot.contact;
 
 import io.landfall.bot.database.Transaction;
-import io.landfall.bot.person.SecretCode;
+import io.landfall.contract.text.SecretCode;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.text.UntrustedText;
 import java.sql.ResultSet;

@@ -1,5 +1,6 @@
 package io.landfall.bot.contracts;
 
+import io.landfall.bot.web.Visitors;
 import static io.landfall.bot.contracts.ShownContracts.dataset;
 
 import io.javalin.http.Context;
@@ -97,13 +98,13 @@ public final class DatasetPages implements WebFeature {
         List<String> proposed = hdfs.names(Layout.DRAFTS).stream()
                 .filter(name -> name.endsWith(JSON) && !name.startsWith("."))
                 .map(name -> name.substring(0, name.length() - JSON.length()))
-                .filter(name -> !hasLostItsFiles(name))
+                .filter(name -> Visitors.of(context).sees(name) && !hasLostItsFiles(name))
                 .sorted()
                 .toList();
         List<String> waiting = database.inTransaction(paused::all).stream()
                 .map(PausedDatasets.Paused::dataset)
                 .toList();
-        Pages.show(context, "datasets", Map.of("proposed", proposed, "datasets", datasets.all(), "paused", waiting));
+        Pages.show(context, "datasets", Map.of("proposed", proposed, "datasets", datasets.seenBy(Visitors.of(context)), "paused", waiting));
     }
 
     private void one(Context context) throws IOException {
@@ -119,7 +120,7 @@ public final class DatasetPages implements WebFeature {
                             "values",
                             new Attributes(proposed.get().document()),
                             "datasets",
-                            likeliestFirst(proposed.get().contract())));
+                            Visitors.of(context).seesAll() ? likeliestFirst(proposed.get().contract()) : List.of()));
             return;
         }
         ContractSet now = store.current().orElseThrow(() -> new NotFoundResponse(dataset));

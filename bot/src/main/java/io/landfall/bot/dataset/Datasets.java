@@ -1,5 +1,6 @@
 package io.landfall.bot.dataset;
 
+import io.landfall.bot.person.Person;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.event.EventReaction;
@@ -55,7 +56,10 @@ public final class Datasets implements EventReaction {
         return known.datasets();
     }
 
-    /** What people call a dataset: its title, or its name if it has none; external text. */
+    /** The datasets that a person may know of. */
+public List<Dataset> seenBy(Person person) { return all().stream().filter(known -> person.sees(known.dataset())).toList(); }
+
+/** What people call a dataset: its title, or its name if it has none; external text. */
     public String title(String dataset) {
         return all().stream()
                 .filter(known ->

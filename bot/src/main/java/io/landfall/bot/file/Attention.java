@@ -1,5 +1,6 @@
 package io.landfall.bot.file;
 
+import io.landfall.bot.person.Person;
 import io.landfall.bot.control.OwnCommands;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
@@ -25,7 +26,7 @@ public final class Attention implements OwnCommands.Handler {
 
     /** The newest files of a dataset that need attention. */
     public List<FileView> newest(Transaction transaction, String dataset, int most) {
-        return views(new FileStates().newest(transaction, FileGroup.ATTENTION, dataset, 0, most));
+        return views(new FileStates().newest(transaction, FileGroup.ATTENTION, List.of(dataset), 0, most));
     }
 
     /** How many files of a dataset need attention. */
@@ -54,12 +55,11 @@ public final class Attention implements OwnCommands.Handler {
                 .orElseThrow();
     }
 
-    /** How many files wait for an answer and were not dismissed. */
-    static long asking(Transaction transaction) {
+    /** How many files that a person sees wait for an answer and were not dismissed. */
+    static long asking(Transaction transaction, Person person) {
         return transaction
                 .first(
-                        "select count(*) from landed_file where stage = 'ASKING' and dismissed_in is distinct from stage",
-                        row -> row.getLong(1))
+                        "select count(*) from landed_file where stage = 'ASKING' and dismissed_in is distinct from stage and (? or dataset = any(?))", row -> row.getLong(1), person.seesAll(), person.datasets().toArray(String[]::new))
                 .orElseThrow();
     }
 

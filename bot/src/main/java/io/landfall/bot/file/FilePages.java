@@ -1,5 +1,6 @@
 package io.landfall.bot.file;
 
+import io.landfall.bot.person.Person;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
@@ -101,9 +102,12 @@ public final class FilePages implements WebFeature {
         int from = from(context.queryParam("from"));
         String dataset = Optional.ofNullable(context.queryParam("dataset")).orElse("");
         Map<String, Map<FileGroup, Integer>> counts = database.inTransaction(files::counts);
+Person person = Visitors.of(context);
+counts.keySet().removeIf(name -> !person.sees(name));
+List<String> shown = !dataset.isEmpty() ? List.of(dataset) : person.seesAll() ? List.of() : person.datasets();
         List<FileView> page =
                 database
-                        .inTransaction(transaction -> files.newest(transaction, group, dataset, from, PAGE + 1))
+                        .inTransaction(transaction -> files.newest(transaction, group, shown, from, PAGE + 1))
                         .stream()
                         .map(state -> FileView.of(state, datasets))
                         .toList();
@@ -116,7 +120,7 @@ public final class FilePages implements WebFeature {
                         "list",
                         new FileList(group, dataset, from, page.size() > PAGE ? from + PAGE : 0),
                         "asking",
-                        database.inTransaction(Attention::asking),
+                        database.inTransaction(transaction -> Attention.asking(transaction, person)),
                         "dismissals",
                         database.inTransaction(transaction -> Attention.dismissals(
                                 transaction, page.stream().map(FileView::file).toList())),
@@ -188,7 +192,7 @@ public final class FilePages implements WebFeature {
                                                 transaction -> Attention.dismissals(transaction, List.of(file)))
                                         .get(file.key())),
                                 datasets.senders(file.dataset()).names(),
-                                state.hasNoDataset() ? datasets.all() : List.of()),
+                                state.hasNoDataset() ? datasets.seenBy(Visitors.of(context)) : List.of()),
                         "unusual",
                         state.isUnusual()
                                 ? database.inTransaction(transaction -> Attention.unusual(transaction, file.dataset()))

@@ -123,23 +123,18 @@ public final class FileStates {
     }
 
     private static String of(List<String> datasets) {
-        String listed = " where stage <> 'WAIT_ENDED'";
-        return datasets.isEmpty()
-                ? listed
-                : listed + " and dataset in (" + String.join(", ", Collections.nCopies(datasets.size(), "?")) + ")";
+        return " where stage <> 'WAIT_ENDED'" + among(datasets); }
+
+private static String among(List<String> datasets) { return datasets.isEmpty() ? "" : " and dataset in (" + String.join(", ", Collections.nCopies(datasets.size(), "?")) + ")";
     }
 
     /**
      * The newest generations of a group of files by the time of their first event, newest first.
      *
-     * @param dataset of these files; empty for all
+     * @param datasets of these files; empty for all
      */
-    List<FileState> newest(Transaction transaction, FileGroup group, String dataset, int from, int most) {
-        String page = " order by seq desc offset ? rows fetch next ? rows only";
-        String files = "select body from landed_file where " + group.column();
-        return dataset.isEmpty()
-                ? transaction.query(files + page, FileStates::read, from, most)
-                : transaction.query(files + " and dataset = ?" + page, FileStates::read, dataset, from, most);
+    List<FileState> newest(Transaction transaction, FileGroup group, List<String> datasets, int from, int most) {
+return transaction.query("select body from landed_file where " + group.column() + among(datasets) + " order by seq desc offset ? rows fetch next ? rows only", FileStates::read, Stream.concat(datasets.stream(), Stream.of(from, most)).toArray());
     }
 
     /** How many files each group of each dataset has. */

@@ -8,7 +8,7 @@ import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.person.Person;
 import io.landfall.bot.person.Persons;
-import io.landfall.bot.person.SecretCode;
+import io.landfall.contract.text.SecretCode;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.contract.command.Role;
 import java.time.Clock;

@@ -9,7 +9,7 @@ import io.landfall.bot.contact.Contacts;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.file.SenderFiles;
-import io.landfall.bot.person.SecretCode;
+import io.landfall.contract.text.SecretCode;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.contract.dataset.DatasetContract;

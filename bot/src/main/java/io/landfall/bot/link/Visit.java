@@ -2,7 +2,7 @@ package io.landfall.bot.link;
 
 import io.javalin.http.Context;
 import io.landfall.bot.file.SenderFiles;
-import io.landfall.bot.person.SecretCode;
+import io.landfall.contract.text.SecretCode;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.web.Pages;
 import io.landfall.contract.command.Argument;

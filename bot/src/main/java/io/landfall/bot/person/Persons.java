@@ -1,5 +1,6 @@
 package io.landfall.bot.person;
 
+import io.landfall.contract.text.SecretCode;
 import io.landfall.bot.database.Transaction;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.text.UntrustedText;
@@ -40,17 +41,20 @@ public final class Persons {
                         "select user_id, name, role, datasets from person where user_id = ?", Persons::read, id);
     }
 
-    /** All who were let in, by name. */
+    /** Those who are admins by the settings. */
+public List<Person> bySettings() { return firstAdmins.stream().sorted().map(id -> new Person(id, "", Role.ADMIN, List.of())).toList(); }
+
+/** All who were let in, by name. */
     public List<Person> letIn(Transaction transaction) {
         return transaction.query(
                 "select user_id, name, role, datasets from person order by name, user_id", Persons::read);
     }
 
-    /** Ids of all admins. */
+    /** Ids of the admins who have a chat. */
     public List<Long> admins(Transaction transaction) {
         List<Long> admins = new ArrayList<>(firstAdmins);
         letIn(transaction).stream()
-                .filter(person -> person.role() == Role.ADMIN)
+                .filter(person -> person.role() == Role.ADMIN && !person.hasPassword())
                 .map(Person::id)
                 .forEach(admins::add);
         return admins;
@@ -58,7 +62,7 @@ public final class Persons {
 
     /** Lets someone in, or changes what the person may do. */
     public void letIn(Transaction transaction, Person person) {
-        remove(transaction, person.id());
+        revoke(transaction, person.id());
         transaction.update(
                 "insert into person (user_id, name, role, datasets) values (?, ?, ?, ?)",
                 person.id(),
@@ -69,6 +73,13 @@ public final class Persons {
 
     /** Lets someone out, who gets no more messages then; false if the person was not let in. */
     public boolean remove(Transaction transaction, long id) {
+for (String table : List.of("web_login", "account", "account_link")) { transaction.update("delete from " + table + " where user_id = ?", id); }
+return revoke(transaction, id);
+}
+
+/** Ends what a person has by the present role, such as the links that an admin gave out. */
+private static boolean revoke(Transaction transaction, long id) {
+transaction.update("delete from account_link where made_by = ?", id);
         transaction.update("delete from subscription where chat_id = ?", id);
         return transaction.update("delete from person where user_id = ?", id) > 0;
     }
@@ -121,7 +132,8 @@ public final class Persons {
                 row.getLong("user_id"), row.getString("name"), Role.valueOf(row.getString("role")), datasets(row));
     }
 
-    private static List<String> datasets(ResultSet row) throws SQLException {
+    /** Reads the column {@code datasets}. */
+public static List<String> datasets(ResultSet row) throws SQLException {
         String names = row.getString("datasets");
         return names.isEmpty() ? List.of() : List.of(names.split(","));
     }

@@ -57,7 +57,7 @@ routes.get("/reports/{id}/{kind}", this::document);
     private void list(Context context) {
         int from = Optional.ofNullable(context.queryParam("from")).filter(number -> number.matches("\\d{1,8}")).map(Integer::parseInt).orElse(0);
 List<Standing> newest = database.inTransaction(transaction -> reports.standings(transaction, reports.newest(transaction, Visitors.of(context), from, MAX_LISTED + 1)));
-Pages.show(context, "reports", Map.of("reports", newest.stream().limit(MAX_LISTED).toList(), "next", newest.size() > MAX_LISTED ? from + MAX_LISTED : 0, "datasets", datasets.all()));
+Pages.show(context, "reports", Map.of("reports", newest.stream().limit(MAX_LISTED).toList(), "next", newest.size() > MAX_LISTED ? from + MAX_LISTED : 0, "datasets", datasets.seenBy(Visitors.of(context))));
     }
 
     private void request(Context context) throws IOException, InterruptedException {

@@ -143,7 +143,7 @@ public final class ContactPages implements WebFeature {
                     .done(
                             transaction,
                             "web-" + UUID.randomUUID(),
-                            "web:" + person.id(),
+                            person.onThePage(),
                             verb,
                             "dataset=" + contact.dataset() + " sender=" + contact.sender());
             return change.apply(transaction, contact);

@@ -1,5 +1,7 @@
 package io.landfall.bot.status;
 
+import java.util.HashMap;
+import io.landfall.contract.settings.WebAccess;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import io.javalin.router.JavalinDefaultRoutingApi;
@@ -35,6 +37,7 @@ public final class SystemPage implements WebFeature {
     private final Database database;
     private final Clock clock;
     private final Map<String, URI> tools;
+private final WebAccess web;
     private final FileStates files = new FileStates();
     private final Mounts mounts = new Mounts();
     private final Services services = new Services();
@@ -53,7 +56,7 @@ public final class SystemPage implements WebFeature {
     public SystemPage(
             Database database,
             Clock clock,
-            Map<String, URI> tools,
+            Map<String, URI> tools, WebAccess web,
             OutgoingMessages messages,
             Mails mails,
             WebCommands access) {
@@ -64,6 +67,7 @@ public final class SystemPage implements WebFeature {
         this.tools = Map.copyOf(tools);
         this.commands = new CommandRecords(clock);
         this.access = access;
+this.web = web;
     }
 
     @Override
@@ -83,7 +87,7 @@ public final class SystemPage implements WebFeature {
                 return false;
             }
             commands.done(
-                    transaction, "web-" + UUID.randomUUID(), "web:" + person.id(), "mail", change + " " + address);
+                    transaction, "web-" + UUID.randomUUID(), person.onThePage(), "mail", change + " " + address);
             return true;
         });
         context.status(isDone ? HttpStatus.OK : HttpStatus.BAD_REQUEST)
@@ -103,12 +107,8 @@ public final class SystemPage implements WebFeature {
 
     private void show(Context context) {
         access.permit(context, Role.ADMIN, "system");
-        Pages.show(
-                context,
-                "system",
-                database.inTransaction(transaction -> Map.of(
-                        "tools",
-                        tools,
+        Map<String, Object> values = new HashMap<>(Map.of("tools", tools, "unsafe", web.warning()));
+database.change(transaction -> values.putAll(Map.of(
                         "services",
                         services.troubled(transaction),
                         "inbox",
@@ -127,5 +127,6 @@ public final class SystemPage implements WebFeature {
                         deployments.newest(transaction, MOST),
                         "commands",
                         commands.newest(transaction, MOST))));
+Pages.show(context, "system", values);
     }
 }

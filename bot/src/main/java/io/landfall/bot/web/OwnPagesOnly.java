@@ -1,5 +1,6 @@
 package io.landfall.bot.web;
 
+import java.util.Locale;
 import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
 import io.javalin.http.HandlerType;
@@ -24,22 +25,22 @@ final class OwnPagesOnly {
         this.address = address;
     }
 
-    void check(Context context) {
-        String host = Optional.ofNullable(context.header("Host")).orElse("");
-        if (!address.map(URI::getAuthority)
-                .map(host::equals)
-                .orElseGet(() -> THIS_MACHINE.matcher(host).matches())) {
-            throw new ForbiddenResponse("open this page as "
-                    + address.map(URI::toString).orElse("http://127.0.0.1:" + context.port() + "/"));
-        }
-        String scheme = address.map(URI::getScheme).orElse("http");
-        // A sender's page sends no referrer, so its origin may be null. Other pages can't name its address.
-        boolean changes =
-                !HARMLESS.contains(context.method()) && !context.path().startsWith(Pages.OF_SENDERS);
-        Optional<String> origin = Optional.ofNullable(context.header("Origin"));
-        if (changes
-                && origin.filter(from -> !from.equals(scheme + "://" + host)).isPresent()) {
-            throw new ForbiddenResponse("this request comes from another page");
-        }
-    }
+
+void checkHost(Context context) {
+String host = Optional.ofNullable(context.header("Host")).orElse("");
+if (!address.map(own -> origin(own.getAuthority()).equals(origin(host))).orElseGet(() -> THIS_MACHINE.matcher(host).matches())) {
+throw new ForbiddenResponse("open this page as " + address.map(URI::toString).orElse("http://127.0.0.1:" + context.port() + "/"));
+}
+}
+
+void checkOrigin(Context context) {
+String from = context.header("Origin");
+if (!HARMLESS.contains(context.method()) && from != null && !from.equals(origin(String.valueOf(context.header("Host"))))) { throw new ForbiddenResponse("this request comes from another page"); }
+}
+
+/** As browsers write it: in lower case, and without the scheme's usual port. */
+private String origin(String host) {
+String scheme = address.map(URI::getScheme).orElse("http");
+return scheme + "://" + host.toLowerCase(Locale.ROOT).replaceFirst(scheme.equals("https") ? ":443$" : ":80$", "");
+}
 }

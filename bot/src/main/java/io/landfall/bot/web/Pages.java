@@ -1,5 +1,9 @@
 package io.landfall.bot.web;
 
+import io.landfall.contract.command.Role;
+import java.util.stream.Stream;
+import java.util.List;
+import io.landfall.bot.person.Person;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
@@ -42,8 +46,11 @@ public final class Pages {
                 .orElse(""));
     }
 
-    static void speak(Context context, String language) {
-        context.cookie(LANGUAGE, language, (int) Duration.ofDays(365).toSeconds());
+    /** Chooses the language of this answer and of the browser's later ones. */
+public static void speak(Context context, String tag) {
+String language = Texts.in(tag).language();
+speakOnce(context, language);
+context.cookie(LANGUAGE, language, (int) Duration.ofDays(365).toSeconds());
     }
 
     static void notFound(Context context) {
@@ -58,8 +65,17 @@ public final class Pages {
     /** Chooses the language of all pages. */
     public static WebFeature language() {
         return routes -> routes.post("/language/{language}", context -> {
-            speak(context, Texts.in(context.pathParam("language")).language());
+            speak(context, context.pathParam("language"));
             context.redirect("/");
         });
     }
+
+/** The pages that the header offers to a person. */
+public static List<String> menu(Person person) {
+return Stream.of("files", "datasets", "tables", "reports", "people", "system").filter(page -> !person.equals(Person.ANONYMOUS) && switch (page) {
+case "tables" -> person.seesAll();
+case "people" -> person.role() == Role.ADMIN && person.id() != 0;
+case "system" -> person.role() == Role.ADMIN;
+default -> true; }).toList();
+}
 }

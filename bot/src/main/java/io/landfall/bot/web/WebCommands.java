@@ -1,5 +1,7 @@
 package io.landfall.bot.web;
 
+import io.landfall.contract.command.Verb;
+import io.landfall.contract.command.Argument;
 import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
 import io.javalin.http.HttpStatus;
@@ -97,7 +99,11 @@ public final class WebCommands implements EventReaction, WebFeature {
             return new Command(request.verb().word(), request.arguments(), permitted);
         }
         Person person = permit(context, request.verb().role(), request.verb().word() + " " + request.arguments());
-        return new Command(request.verb().word(), request.arguments(), requester(person));
+        // "join" takes files from outside of the dataset.
+if (!person.seesAll() && (request.verb() == Verb.JOIN || request.find(Argument.DATASET).filter(person::sees).isEmpty() || !request.find(Argument.PROPOSAL).map(person::sees).orElse(true))) {
+throw refusal(person, request.verb().word() + " " + request.arguments(), Pages.texts(context).get("account.limited"));
+}
+return new Command(request.verb().word(), request.arguments(), person.onThePage());
     }
 
     /** Returns the command's id. */
@@ -129,25 +135,27 @@ public final class WebCommands implements EventReaction, WebFeature {
         }
     }
 
-    private static String requester(Person person) {
-        return person.id() == 0 ? "web" : "web:" + person.id();
-    }
+    
 
     /** Records that a person put a file at a path of the inbox. */
     public void recordSent(Person person, String path) {
         database.change(
-                transaction -> records.done(transaction, "web-" + UUID.randomUUID(), requester(person), "send", path));
+                transaction -> records.done(transaction, "web-" + UUID.randomUUID(), person.onThePage(), "send", path));
     }
 
     /** Who asks for something, if the person may do it; notes it otherwise. */
     public Person permit(Context context, Role needed, String what) {
         Person person = Visitors.of(context);
         if (!person.may(needed, Optional.empty())) {
-            database.change(transaction -> records.refuse(transaction, "web-" + UUID.randomUUID(), person.id(), what));
-            throw new ForbiddenResponse(Pages.texts(context).get("forbidden", needed.word()));
-        }
-        return person;
-    }
+            throw refusal(person, what, Pages.texts(context).get("forbidden", needed.word()));
+}
+return person;
+}
+
+private ForbiddenResponse refusal(Person person, String what, String reason) {
+database.change(transaction -> records.refuse(transaction, "web-" + UUID.randomUUID(), person.onThePage(), what));
+return new ForbiddenResponse(reason);
+}
 
     /** Sends a command, and answers the request with its outcome, which the page shows. */
     public void answer(Context context, Request request) throws IOException, InterruptedException {

@@ -1,5 +1,8 @@
 package io.landfall.bot.web;
 
+import java.time.Duration;
+import org.eclipse.jetty.server.ServerConnector;
+import io.landfall.contract.settings.WebAccess;
 import io.javalin.Javalin;
 import io.javalin.http.ContentType;
 import io.javalin.http.Context;
@@ -23,27 +26,38 @@ public final class WebServer implements AutoCloseable {
     private static final Map<String, ContentType> ASSET_TYPES =
             Map.of("css", ContentType.TEXT_CSS, "js", ContentType.TEXT_JS, "svg", ContentType.IMAGE_SVG);
 
-    private final Javalin server;
+    private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(1);
+
+private final Javalin server;
+private final Optional<ServerCertificate> certificate;
 
     /**
      * Starts the server.
      *
      * @param features the first one decides who may see the others
-     * @param host address that it listens at
+     * @param access where it listens, and with which certificate
      * @param port 0 for any free one
      * @throws RuntimeException if the port is in use
      */
-    public WebServer(List<WebFeature> features, String host, int port) {
+    public WebServer(List<WebFeature> features, WebAccess access, int port) {
+Optional<ServerCertificate> tls = access.tls().map(ServerCertificate::new);
+this.certificate = tls;
         this.server = Javalin.create(config -> {
                     config.startup.showJavalinBanner = false;
                     config.startup.showOldJavalinVersionWarning = false;
-                    config.http.maxRequestSize = LONGEST_FORM;
+                    tls.ifPresent(files -> config.jetty.addConnector((jetty, http) -> {
+ServerConnector connector = files.connector(jetty, http);
+connector.setHost(access.listen());
+connector.setPort(port);
+return connector;
+}));
+config.http.maxRequestSize = LONGEST_FORM;
                     config.routes.get("/assets/{name}", WebServer::asset);
                     features.forEach(feature -> feature.addTo(config.routes));
                     config.routes.error(HttpStatus.NOT_FOUND, Pages::notFound);
                     config.routes.exception(DatabaseException.class, WebServer::failed);
                 })
-                .start(host, port);
+                .start(access.listen(), port);
     }
 
     /** Method and pattern of each route, such as {@code GET /files/{key}}. */
@@ -55,13 +69,19 @@ public final class WebServer implements AutoCloseable {
                 .toList();
     }
 
-    /** The port that it listens on. */
+    /** Takes a renewed certificate; returns when to look again. */
+public Duration renewCertificate() { certificate.ifPresent(ServerCertificate::renew); return RENEWAL_INTERVAL; }
+
+/** The pattern of a request's route. Unlike its path, it contains no secret. */
+static String route(Context context) { return Optional.ofNullable(context.endpoints().matchedHttpEndpoint()).map(endpoint -> endpoint.path).orElse("a request"); }
+
+/** The port that it listens on. */
     public int port() {
         return server.port();
     }
 
     private static void failed(DatabaseException e, Context context) {
-        LOG.warn("{} is not answered: {}", context.path(), e.getMessage());
+        LOG.warn("{} is not answered: {}", route(context), e.getMessage());
         context.status(HttpStatus.SERVICE_UNAVAILABLE)
                 .result(Pages.texts(context).get("no-database"));
     }

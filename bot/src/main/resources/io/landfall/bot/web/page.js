@@ -151,7 +151,9 @@ let seen;
 async function look() {
   if (document.visibilityState === "visible") {
     const answer = await fetch("/changes").catch(() => undefined);
-    if (answer?.ok) {
+    if (answer?.status === 401) {
+      location.assign(location.pathname + location.search); // the login has ended
+    } else if (answer?.ok) {
       const [now, last] = (await answer.text()).split(" ");
       const changed = seen === undefined ? now - last < performance.now() : last !== seen;
       seen = last;

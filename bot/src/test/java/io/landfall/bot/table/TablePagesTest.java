@@ -1,5 +1,7 @@
 package io.landfall.bot.table;
 
+import java.util.Optional;
+import io.landfall.contract.settings.WebAccess;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -56,7 +58,7 @@ class TablePagesTest {
                         + "COMMENT ON COLUMN landfall.wells.text IS '<Remark>';"
                         + "CREATE TABLE landfall.files (name text)"));
         String url = TestDatabase.url(folder).replaceFirst("\\?user=.*", "");
-        server = new WebServer(List.of(VISITOR, new TablePages(new RowsDatabase(url, reader))), "127.0.0.1", 0);
+        server = new WebServer(List.of(VISITOR, new TablePages(new RowsDatabase(url, reader))), new WebAccess(Optional.empty(), "127.0.0.1", Optional.empty()), 0);
     }
 
     @AfterAll
@@ -186,7 +188,7 @@ class TablePagesTest {
     @Test
     void saysThatThereAreNoRows() throws Exception {
         try (WebServer none =
-                new WebServer(List.of(VISITOR, new TablePages(new RowsDatabase("off", ""))), "127.0.0.1", 0)) {
+                new WebServer(List.of(VISITOR, new TablePages(new RowsDatabase("off", ""))), new WebAccess(Optional.empty(), "127.0.0.1", Optional.empty()), 0)) {
             URI address = URI.create("http://127.0.0.1:" + none.port() + "/tables");
             assertThat(HttpClient.newHttpClient()
                             .send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString())

@@ -1,5 +1,6 @@
 package io.landfall.cli.operation;
 
+import io.landfall.cli.start.WayIn;
 import io.landfall.cli.context.LocalContext;
 import io.landfall.cli.start.Addresses;
 import io.landfall.deployer.backup.Restore;
@@ -56,6 +57,7 @@ public final class RestoreLocallyCommand implements Callable<Integer> {
             }
             new Launcher(system, context.terminal()).up();
             Addresses.of(system).forEach(context.terminal()::say);
+WayIn.print(context, system, context.terminal().isLive());
             return 0;
         });
     }

@@ -16,7 +16,7 @@ public final class Addresses {
         lines.add("");
         lines.add("  inbox      " + settings.path(Setting.INBOX) + "/<dataset>/   drop files here");
         lines.add("  outbox     " + settings.path(Setting.OUTBOX));
-        lines.add("  web page   " + system.pageAddress());
+        lines.add("  web page   " + settings.web().address().orElse(system.pageAddress()));
         if (settings.usesLocalChat()) {
             lines.add("  chat       " + system.chatAddress());
         }

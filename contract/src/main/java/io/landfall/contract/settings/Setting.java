@@ -1,5 +1,6 @@
 package io.landfall.contract.settings;
 
+import java.net.URI;
 /**
  * All settings of Landfall. {@code .env.example} is generated from them. Secrets can also be read from a file that
  * {@code <NAME>_FILE} names.
@@ -201,13 +202,19 @@ public enum Setting {
     /** Chat. */
     PORT_CHAT(Kind.PORT, "18090", "Local run: the local chat."),
     /** The bot's pages. */
-    PORT_WEB(Kind.PORT, "18092", "The web page, on loopback."),
+    PORT_WEB(Kind.PORT, "18092", "The web page."),
     /** Where other machines see the pages. */
     WEB_ADDRESS(
             Kind.TEXT,
             "",
-            "Where people on other machines open the web page, through a proxy: http://host:port or https://host."
-                    + " They log in with a link of the bot (/web). Only this machine sees the page if it is empty."),
+            "Where people on other machines open the web page: http://host:port or https://host."
+                    + " They have to log in. Only this machine sees the page if it is empty."),
+/** Where the pages listen. */
+WEB_LISTEN(Kind.TEXT, "", "The IP address that the web page listens on. If empty: 127.0.0.1, or 0.0.0.0 (all) with LANDFALL_WEB_ADDRESS."),
+/** The certificate of the pages. */
+WEB_CERTIFICATE(Kind.TEXT, "", "A PEM file with the web page's certificate and its chain. The page then serves only HTTPS."),
+/** Its key. */
+WEB_KEY(Kind.TEXT, "", "A PEM file with the private key of that certificate, without a password."),
     /** PostgreSQL's port. */
     PORT_POSTGRES(Kind.PORT, "15432", "Local run: PostgreSQL with the current rows."),
     /** Commands. */

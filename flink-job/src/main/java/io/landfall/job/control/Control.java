@@ -123,7 +123,7 @@ final class Control {
                     case JANITOR ->
                         new CleanUp(new Janitor(hdfs, contracts, settings.eraseAfter(), clock), settings.janitorAge());
                     case WITHDRAW -> new WithdrawFile(contracts, hdfs, clock, settings.eraseAfter());
-                    case DISMISS, EXCUSE, LINK, UNLINK, REPORT, ANNOTATE, REDEPLOY, ROLLBACK, RESCALE, SAVEPOINT ->
+                    case DISMISS, LOGIN, EXCUSE, LINK, UNLINK, REPORT, ANNOTATE, REDEPLOY, ROLLBACK, RESCALE, SAVEPOINT ->
                         throw new IllegalStateException(verb + " is for another part");
                 };
                 verbs.put(verb.word(), handler);

@@ -1,5 +1,6 @@
 package io.landfall.local.system;
 
+import io.landfall.contract.settings.WebAccess;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.OutboundProxy;
 import io.landfall.contract.settings.RetiredSettings;
@@ -66,12 +67,14 @@ public final class LocalSettings {
                 .derivedDefaults()
                 .forEach((setting, value) -> environment.merge(
                         setting.variable(), value, (given, derived) -> given.isBlank() ? derived : given));
-        environment.replaceAll((name, value) -> name.endsWith(FILE) && !value.isEmpty()
+        environment.replaceAll((name, value) -> namesFile(name) && !value.isEmpty()
                 ? home.root().resolve(value).toString()
                 : value);
         try {
             LocalSettings settings = new LocalSettings(home, environment, Settings.of(environment));
             settings.checkLoopback();
+settings.web(); // refuses wrong settings before anything starts
+
             OutboundProxy.of(settings.settings);
             return settings;
         } catch (InvalidSettingsException e) {
@@ -169,7 +172,15 @@ public final class LocalSettings {
         return settings.text(Setting.TELEGRAM_TOKEN).isEmpty();
     }
 
-    /** Whether the bot has a recipient of reports. */
+    private static boolean namesFile(String variable) { return variable.endsWith(FILE) || variable.equals(Setting.WEB_CERTIFICATE.variable()) || variable.equals(Setting.WEB_KEY.variable()); }
+
+/** How people reach the web page. */
+public WebAccess web() { return WebAccess.of(settings); }
+
+/** Whether the settings name admins who log in through Telegram. */
+public boolean hasTelegramAdmins() { return !usesLocalChat() && !settings.list(Setting.TELEGRAM_ALLOW).isEmpty(); }
+
+/** Whether the bot has a recipient of reports. */
     public boolean deliversReports() {
         return usesLocalChat()
                 || !settings.list(Setting.TELEGRAM_CHATS).isEmpty()

@@ -1,4 +1,4 @@
-package io.landfall.bot.person;
+package io.landfall.contract.text;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

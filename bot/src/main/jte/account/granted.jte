@@ -1,0 +1,10 @@
+@import io.landfall.bot.dataset.Datasets
+@import io.landfall.bot.text.Texts
+@import io.landfall.contract.command.Role
+@import java.util.List
+@param Texts texts
+@param Datasets datasets
+@param Role role
+@param List<String> chosen
+${texts.get("account." + role.word())}
+<small><bdi>${chosen.isEmpty() || role == Role.ADMIN ? texts.get("all-datasets") : String.join("; ", chosen.stream().map(datasets::title).toList())}</bdi></small>
