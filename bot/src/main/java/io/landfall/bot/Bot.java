@@ -459,7 +459,8 @@ work("expired-rows", expiredRows()::check);
         name = userName;
         SendMessages send = sendMessages(messenger);
         workers.add(BackgroundWorker.start("answer", toAnswer, answerUpdates::answerStored));
-        workers.add(BackgroundWorker.start("send", toSend, send::sendDue));
+        workers.add(send.startUploads(toSend));
+workers.add(BackgroundWorker.start("send", toSend, send::sendDue));
         workers.add(BackgroundWorker.start("fetch", sentFiles.signal(), () -> sentFiles.fetchNext(sent)));
     }
 

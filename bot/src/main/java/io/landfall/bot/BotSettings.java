@@ -1,5 +1,6 @@
 package io.landfall.bot;
 
+import io.landfall.bot.telegram.TelegramServer;
 import java.util.function.Supplier;
 import io.landfall.contract.settings.WebAccess;
 import io.landfall.bot.mail.MailAccount;
@@ -23,7 +24,7 @@ import java.util.Set;
  * What the bot is set to.
  *
  * @param token the bot's token; a secret
- * @param api address of the Bot API
+ * @param api the Bot API
  * @param allowed user ids of the people who may use it
  * @param chats ids of the chats that receive a message for each file
  * @param language of chats where no one chose one, and of mails
@@ -44,7 +45,7 @@ import java.util.Set;
  */
 public record BotSettings(
         String token,
-        URI api,
+        TelegramServer api,
         Set<Long> allowed,
         List<Long> chats,
         String language,
@@ -87,7 +88,8 @@ public record BotSettings(
         if (!isWeb(api)) {
             problems.add(Setting.TELEGRAM_API.variable() + "=" + api + ": must be http://host:port or https://host");
         }
-        String database = settings.text(Setting.BOT_DATABASE);
+        Optional<TelegramServer> server = part(() -> TelegramServer.of(settings), problems);
+String database = settings.text(Setting.BOT_DATABASE);
         if (!database.startsWith("jdbc:postgresql:")) {
             problems.add(Setting.BOT_DATABASE.variable() + (database.isEmpty() ? " is missing" : "=" + database)
                     + ": must be jdbc:postgresql://host:5432/database?user=name");
@@ -105,9 +107,7 @@ public record BotSettings(
             throw new InvalidSettingsException(problems);
         }
         return new BotSettings(
-                token,
-                api,
-                allowed,
+                token, server.orElseThrow(), allowed,
                 chats.isEmpty() ? List.copyOf(allowed) : chats,
                 language,
                 database,

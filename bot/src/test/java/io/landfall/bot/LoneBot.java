@@ -1,5 +1,6 @@
 package io.landfall.bot;
 
+import io.landfall.bot.telegram.TelegramServer;
 import io.landfall.contract.settings.WebAccess;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -65,7 +66,7 @@ final class LoneBot implements AutoCloseable {
 LoneBot(Path folder, URI webHdfs, WebAccess web, RowsDatabase rows, MailAccount mail, Long... chats) {
         BotSettings settings = new BotSettings(
                 "local",
-                URI.create("http://127.0.0.1"),
+                TelegramServer.at(URI.create("http://127.0.0.1")),
                 Set.of(CHAT),
                 List.of(chats),
                 "en",

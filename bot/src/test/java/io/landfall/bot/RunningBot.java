@@ -1,5 +1,6 @@
 package io.landfall.bot;
 
+import io.landfall.bot.telegram.TelegramServer;
 import io.landfall.contract.settings.Settings;
 import io.landfall.contract.settings.WebAccess;
 import io.landfall.bot.database.Database;
@@ -42,8 +43,7 @@ final class RunningBot implements AutoCloseable {
         Clock clock = Clock.offset(
                 Clock.systemUTC(), Duration.between(Instant.now(), TestEvents.BEGIN.plus(Duration.ofMinutes(1))));
         BotSettings settings = new BotSettings(
-                "local",
-                address,
+                "local", TelegramServer.at(address),
                 Set.of(1001L),
                 List.of(1001L),
                 "en",
@@ -64,11 +64,10 @@ final class RunningBot implements AutoCloseable {
         TestEvents.keepDatasets(database);
         bot = new Bot(database, settings, clock);
         api = new TelegramApi(
-                settings.token(),
-                address,
+                settings.token(), settings.api(),
                 new OutboxDocuments(settings.outbox()),
                 WebHdfsFiles.at(settings.webHdfs(), settings.hdfs()));
-        polling = new PollUpdates("local", address, bot.storeUpdates());
+        polling = new PollUpdates("local", settings.api(), bot.storeUpdates());
         bot.start(published::add);
         bot.talk(api, api, "landfall_local_bot");
         bot.work("poll", () -> {

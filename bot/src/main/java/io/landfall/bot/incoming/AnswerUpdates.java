@@ -78,7 +78,7 @@ public final class AnswerUpdates {
     private void answer(IncomingUpdates.Stored stored) {
         try {
             database.change(transaction -> {
-                react(transaction, stored.key(), stored.incoming());
+                reactInTopic(transaction, stored.key(), stored.incoming());
                 updates.done(transaction, stored.key(), Optional.empty());
             });
         } catch (RuntimeException e) {
@@ -91,7 +91,14 @@ public final class AnswerUpdates {
         }
     }
 
-    private void react(Transaction transaction, String key, Incoming incoming) {
+    private void reactInTopic(Transaction transaction, String key, Incoming incoming) {
+Runnable answer = () -> react(transaction, key, incoming);
+if (incoming instanceof Incoming.TextMessage said && said.topic().isPresent()) { messages.inTopic(transaction, said.chatId(), said.topic().get(), answer); }
+else if (incoming instanceof Incoming.PressedButton pressed && pressed.topic().isPresent()) { messages.inTopic(transaction, pressed.chatId(), pressed.topic().get(), answer); }
+else { answer.run(); }
+}
+
+private void react(Transaction transaction, String key, Incoming incoming) {
         if (senders.answer(transaction, key, incoming)) {
             return;
         }
@@ -102,7 +109,8 @@ public final class AnswerUpdates {
             entrance.author(transaction, key, said).ifPresent(person -> {
                 chats.open(transaction, said.chatId());
                 said.language().ifPresent(language -> messages.meet(transaction, said.chatId(), language));
-                handler.answerText(transaction, key, said, person);
+                said.topic().filter(topic -> said.text().strip().matches("/(start|messages)(@\\w+)?")).ifPresent(topic -> chats.notifyIn(transaction, said.chatId(), topic));
+handler.answerText(transaction, key, said, person);
             });
         } else if (incoming instanceof Incoming.PressedButton pressed) {
             Optional<Person> person = entrance.known(transaction, pressed.userId());
@@ -118,7 +126,8 @@ public final class AnswerUpdates {
                 return;
             }
             handler.answerButton(transaction, key, pressed, person.get());
-        } else if (incoming instanceof Incoming.Membership membership) {
+        } else if (incoming instanceof Incoming.Moved moved) { chats.move(transaction, moved.oldId(), moved.newId());
+} else if (incoming instanceof Incoming.Membership membership) {
             if (!membership.member()) {
                 chats.close(transaction, membership.chatId(), "the bot was blocked or removed there");
             } else if (entrance.known(transaction, membership.userId()).isPresent()) {

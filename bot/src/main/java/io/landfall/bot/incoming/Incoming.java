@@ -10,7 +10,8 @@ import java.util.Optional;
     @JsonSubTypes.Type(value = Incoming.TextMessage.class, name = "text"),
     @JsonSubTypes.Type(value = Incoming.PressedButton.class, name = "button"),
     @JsonSubTypes.Type(value = Incoming.Membership.class, name = "membership"),
-    @JsonSubTypes.Type(value = Incoming.Other.class, name = "other")
+    @JsonSubTypes.Type(value = Incoming.Moved.class, name = "moved"),
+@JsonSubTypes.Type(value = Incoming.Other.class, name = "other")
 })
 public sealed interface Incoming {
     /** Telegram's number of the update. */
@@ -24,6 +25,7 @@ public sealed interface Incoming {
      * @param otherAuthor why the sender is not the author; empty if the sender is
      * @param userName what the sender is called; external text
      * @param language the tag of the sender's language
+     * @param topic where it was written in a forum; 0 for the general one
      */
     record TextMessage(
             int updateId,
@@ -35,7 +37,7 @@ public sealed interface Incoming {
             Optional<OtherAuthor> otherAuthor,
             Optional<String> userName,
             Optional<String> language,
-            Optional<Document> document)
+            Optional<Document> document, Optional<Integer> topic)
             implements Incoming {
         /** Whether the sender wrote a command. The name of a file never is one. */
         public boolean looksLikeCommand() {
@@ -68,7 +70,7 @@ public sealed interface Incoming {
      * @param messageId the message above the button
      * @param action what the button carries; a client may send anything here
      */
-    record PressedButton(int updateId, String callbackId, long userId, long chatId, int messageId, String action)
+    record PressedButton(int updateId, String callbackId, long userId, long chatId, int messageId, String action, Optional<Integer> topic)
             implements Incoming {}
 
     /**
@@ -78,6 +80,9 @@ public sealed interface Incoming {
      */
     record Membership(int updateId, int date, long userId, long chatId, boolean member) implements Incoming {}
 
-    /** Anything else: a picture, a sticker, an update that could not be read. */
+    /** A group has become a supergroup, which has another id. */
+record Moved(int updateId, long oldId, long newId) implements Incoming {}
+
+/** Anything else: a picture, a sticker, an update that could not be read. */
     record Other(int updateId) implements Incoming {}
 }

@@ -18,7 +18,7 @@ public final class ChatPace {
     private Instant asked = Instant.MIN;
 
     /** When this chat takes the next message; now or earlier: at once. */
-    public Instant next(long chatId, Instant now) {
+    public synchronized Instant next(long chatId, Instant now) {
         if (now.isBefore(asked)) {
             free.clear(); // the clock was set back, and the chats would be silent for as long
         }
@@ -30,14 +30,14 @@ public final class ChatPace {
     }
 
     /** Counts a message. */
-    public void count(long chatId, Instant now) {
+    public synchronized void count(long chatId, Instant now) {
         Instant credit = free.getOrDefault(chatId, now);
         Instant from = credit.isBefore(now) ? now : credit;
         free.put(chatId, from.plus(gap(chatId)));
     }
 
     /** Keeps silent. */
-    public void pause(long chatId, Instant now, Duration wait) {
+    public synchronized void pause(long chatId, Instant now, Duration wait) {
         free.put(chatId, now.plus(wait).plus(gap(chatId).multipliedBy(BURST - 1L)));
     }
 

@@ -30,13 +30,13 @@ public final class Chats {
 
     /** Chats that receive an event of this time about the whole system; none if it is not recent. */
     public List<Long> subscribed(Transaction transaction, Instant happened) {
-        return open(transaction, happened, subscribers);
+        return open(transaction, happened, subscribers(transaction));
     }
 
     /** Chats that receive an event of this time about a dataset; none if it is not recent. */
     public List<Long> subscribed(Transaction transaction, Instant happened, String dataset) {
         Map<Long, Subscription> chosen = new LinkedHashMap<>();
-        subscribers.forEach(chat -> chosen.put(chat, Subscription.ALL));
+        subscribers(transaction).forEach(chat -> chosen.put(chat, Subscription.ALL));
         transaction
                 .query(
                         "select chat_id, datasets from subscription order by chat_id",
@@ -67,7 +67,7 @@ public final class Chats {
                         "select datasets from subscription where chat_id = ?",
                         row -> Subscription.read(row.getString(1)),
                         chatId)
-                .orElse(subscribers.contains(chatId) ? Subscription.ALL : Subscription.NONE);
+                .orElse(subscribers(transaction).contains(chatId) ? Subscription.ALL : Subscription.NONE);
     }
 
     /** Sends a chat messages about these datasets from now on. */
@@ -98,4 +98,29 @@ public final class Chats {
             LOG.info("chat {} gets messages again", chatId);
         }
     }
+
+/** The chats of the settings, by the ids that they have now. */
+private List<Long> subscribers(Transaction transaction) {
+return subscribers.stream().map(chat -> chat > 0 ? chat : transaction.first("select new_id from moved_chat where old_id = ?", row -> row.getLong(1), chat).orElse(chat)).distinct().toList();
+}
+
+/** Sends the notifications of a forum to one of its topics from now on; 0 is the general one. */
+public void notifyIn(Transaction transaction, long chatId, int topic) {
+transaction.update("insert into chat_topic values (?, ?) on conflict (chat_id) do update set topic = excluded.topic", chatId, topic);
+}
+
+/** Follows a group that has become a supergroup. Its earlier messages can't be edited there, so a change sends them anew. */
+public void move(Transaction transaction, long oldId, long newId) {
+if (transaction.update("insert into moved_chat values (?, ?) on conflict do nothing", oldId, newId) > 0) { LOG.info("chat {} has become the supergroup {}", oldId, newId); }
+for (String table : List.of("subscription", "chat_language")) {
+transaction.update("update %s set chat_id = ? where chat_id = ? and not exists (select 1 from %<s where chat_id = ?)".formatted(table), newId, oldId, newId);
+transaction.update("delete from " + table + " where chat_id = ?", oldId);
+}
+for (String table : List.of("chat_command", "sent_file")) { transaction.update("update " + table + " set chat_id = ? where chat_id = ?", newId, oldId); }
+// The keys of notifications end with their chat.
+String renamed = "regexp_replace(m.%s, ':" + oldId + "$', ':" + newId + "')";
+String key = renamed.formatted("message_key");
+transaction.update("delete from outgoing_message m where chat_id = ? and " + key + " in (select message_key from outgoing_message where chat_id = ?)", oldId, newId);
+transaction.update("update outgoing_message m set chat_id = ?, message_id = null, message_key = " + key + ", reply_to = " + renamed.formatted("reply_to") + " where chat_id = ?", newId, oldId);
+}
 }

@@ -28,6 +28,9 @@ public sealed interface DeliveryResult {
     /** The chat accepts no messages: the bot was blocked, removed, or never started. */
     record ChatClosed(String problem) implements DeliveryResult {}
 
-    /** This message will never be taken. */
+    /** The group has become a supergroup with this id. */
+record Moved(long chatId) implements DeliveryResult {}
+
+/** This message will never be taken. */
     record Refused(String problem) implements DeliveryResult {}
 }

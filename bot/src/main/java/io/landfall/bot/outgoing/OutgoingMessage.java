@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param version grows with each change of the content
  * @param messageId Telegram's number once it was sent
  * @param attempts failures in a row
+ * @param topic where it goes in a forum; empty for the general one
  */
 public record OutgoingMessage(
         String key,
@@ -20,4 +21,7 @@ public record OutgoingMessage(
         Optional<String> replyTo,
         int version,
         Optional<Integer> messageId,
-        int attempts) {}
+        int attempts, Optional<Integer> topic) {
+/** Whether it has documents, which may take long. */
+public boolean isUpload() { return content instanceof Content.Report || content instanceof Content.Table; }
+}

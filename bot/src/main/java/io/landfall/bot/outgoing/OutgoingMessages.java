@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public final class OutgoingMessages {
     private static final String COLUMNS =
-            "select message_key, chat_id, content, reply_to, version, message_id, attempts from outgoing_message ";
+            "select message_key, chat_id, content, reply_to, version, message_id, attempts," + " coalesce(topic, (select topic from outgoing_message where message_key = m.reply_to)," + " (select topic from chat_topic where chat_id = m.chat_id)) as topic from outgoing_message m ";
 
     private final String language;
     private final Clock clock;
@@ -84,7 +84,14 @@ public final class OutgoingMessages {
         transaction.afterCommit(changed::raise);
     }
 
-    /** Changes all texts that answer a message; documents stay as they are. */
+    /** Sends the messages that {@code answer} wants in a forum to one of its topics; 0 is the general one. */
+public void inTopic(Transaction transaction, long chatId, int topic, Runnable answer) {
+long last = transaction.first("select nextval(pg_get_serial_sequence('outgoing_message', 'seq'))", row -> row.getLong(1)).orElseThrow();
+answer.run();
+transaction.update("update outgoing_message set topic = ? where chat_id = ? and seq > ?", topic, chatId, last);
+}
+
+/** Changes all texts that answer a message; documents stay as they are. */
     public void changeAnswers(Transaction transaction, String key, Content.Text content) {
         List<OutgoingMessage> answers = transaction.query(COLUMNS + "where reply_to = ?", OutgoingMessages::read, key);
         for (OutgoingMessage answer : answers) {
@@ -119,11 +126,11 @@ public final class OutgoingMessages {
     }
 
     /** What may be sent now, what has waited longest first. A reply waits for the message that it answers. */
-    List<OutgoingMessage> due(Transaction transaction, int most) {
+    List<OutgoingMessage> due(Transaction transaction, int most, boolean withUploads) {
         return transaction.query(
-                COLUMNS + "m where state = 'WAITING' and due_at <= ? and not exists (select 1 from outgoing_message r"
+                COLUMNS + "where state = 'WAITING' and due_at <= ? and not exists (select 1 from outgoing_message r"
                         + " where r.message_key = m.reply_to and r.message_id is null and r.state = 'WAITING')"
-                        + " order by changed_at, seq fetch first ? rows only",
+                        + (withUploads ? "" : " and content !~ '^.\"type\":\"(report|table)\"'") + " order by changed_at, seq fetch first ? rows only",
                 OutgoingMessages::read,
                 clock.instant(),
                 most);
@@ -223,6 +230,6 @@ public final class OutgoingMessages {
                 Transaction.text(row, "reply_to"),
                 row.getInt("version"),
                 messageId == 0 ? Optional.empty() : Optional.of(messageId),
-                row.getInt("attempts"));
+                row.getInt("attempts"), Optional.of(row.getInt("topic")).filter(topic -> topic != 0));
     }
 }

@@ -1,5 +1,8 @@
 package io.landfall.bot.outgoing;
 
+import io.landfall.bot.worker.Signal;
+import io.landfall.bot.worker.BackgroundWorker;
+import java.util.concurrent.atomic.AtomicInteger;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.DatabaseException;
 import io.landfall.bot.database.Transaction;
@@ -35,7 +38,9 @@ public final class SendMessages {
     private final List<DeliveryReaction> reactions;
     private final Clock clock;
     private final ChatPace pace = new ChatPace();
-    private int failures;
+    private final AtomicInteger failures = new AtomicInteger();
+private volatile Optional<OutgoingMessage> upload = Optional.empty();
+private Optional<Signal> uploader = Optional.empty();
 
     /** Takes its parts. */
     public SendMessages(
@@ -53,9 +58,23 @@ public final class SendMessages {
         this.clock = clock;
     }
 
-    /** Delivers what may be delivered now; returns how long there will be nothing to do. */
+    /**
+ * Starts a worker that takes over documents, one at a time, so that texts pass a slow upload. Call it before the first round.
+ *
+ * @param done is raised after each upload
+ */
+public BackgroundWorker startUploads(Signal done) {
+Signal wanted = new Signal();
+uploader = Optional.of(wanted);
+return BackgroundWorker.start("upload", wanted, () -> {
+if (upload.isPresent()) { deliver(upload.get()); upload = Optional.empty(); done.raise(); }
+return IDLE;
+});
+}
+
+/** Delivers what may be delivered now; returns how long there will be nothing to do. */
     public Duration sendDue() throws InterruptedException {
-        List<OutgoingMessage> due = database.inTransaction(transaction -> messages.due(transaction, MOST_AT_ONCE));
+        List<OutgoingMessage> due = database.inTransaction(transaction -> messages.due(transaction, MOST_AT_ONCE, upload.isEmpty()));
         Set<Long> heldBack = new HashSet<>();
         Instant earliest = clock.instant().plus(IDLE);
         boolean worked = false;
@@ -66,11 +85,13 @@ public final class SendMessages {
                 earliest = allowed.isBefore(earliest) ? allowed : earliest;
                 continue;
             }
-            DeliveryResult delivery = deliver(message);
+            if (!isFree(message)) { pace.count(message.chatId(), clock.instant()); }
+if (message.isUpload() && uploader.isPresent()) { upload = Optional.of(message); uploader.get().raise(); return SHORTEST; }
+DeliveryResult delivery = deliver(message);
             if (delivery instanceof DeliveryResult.Unreachable) {
-                return Backoff.after(failures);
+                return Backoff.after(failures.get());
             }
-            if (delivery instanceof DeliveryResult.RateLimited || delivery instanceof DeliveryResult.ChatClosed) {
+            if (delivery instanceof DeliveryResult.RateLimited || delivery instanceof DeliveryResult.ChatClosed || delivery instanceof DeliveryResult.Moved) {
                 heldBack.add(message.chatId());
             }
             worked = true;
@@ -95,17 +116,14 @@ public final class SendMessages {
         Optional<Integer> replyTo = message.replyTo()
                 .flatMap(key -> database.inTransaction(transaction -> messages.messageIdOf(transaction, key)));
         DeliveryResult delivery = messenger.deliver(message, replyTo);
-        if (!isFree(message)) {
-            pace.count(message.chatId(), clock.instant());
-        }
         if (delivery instanceof DeliveryResult.Unreachable unreachable) {
-            failures++;
+            failures.incrementAndGet();
             LOG.warn("message {} to chat {} waits: {}", message.key(), message.chatId(), unreachable.problem());
             Instant due = clock.instant().plus(Backoff.after(message.attempts() + 1));
             writeDown(transaction -> messages.postpone(transaction, message, due, unreachable.problem()));
             return delivery;
         }
-        failures = 0;
+        failures.set(0);
         writeDown(transaction -> record(transaction, message, delivery));
         return delivery;
     }
@@ -124,7 +142,8 @@ public final class SendMessages {
                     rateLimited.pause().toSeconds());
             pace.pause(message.chatId(), now, rateLimited.pause());
             messages.postpone(transaction, message, now.plus(rateLimited.pause()), "rate limit");
-        } else if (delivery instanceof DeliveryResult.ChatClosed closed) {
+        } else if (delivery instanceof DeliveryResult.Moved moved) { chats.move(transaction, message.chatId(), moved.chatId());
+} else if (delivery instanceof DeliveryResult.ChatClosed closed) {
             chats.close(transaction, message.chatId(), closed.problem());
             messages.dropChat(transaction, message.chatId(), closed.problem());
         } else if (delivery instanceof DeliveryResult.Postponed postponed && message.attempts() < MOST_TRIES) {

@@ -26,8 +26,7 @@ public final class PollUpdates implements AutoCloseable {
     private static final Duration LONGEST_POLL = Duration.ofSeconds(20);
     private static final List<String> KINDS = List.of("message", "callback_query", "my_chat_member");
 
-    private final OkHttpClient http =
-            new OkHttpClient.Builder().readTimeout(LONGEST_POLL.plusSeconds(15)).build();
+    private final OkHttpClient http;
     private final OkHttpTelegramClient client;
     private final Consumer<List<Update>> consumer;
     private int offset;
@@ -40,8 +39,9 @@ public final class PollUpdates implements AutoCloseable {
      *
      * @param consumer stores the updates durably before it returns; called after each poll, also without updates
      */
-    public PollUpdates(String token, URI api, Consumer<List<Update>> consumer) {
-        this.client = new OkHttpTelegramClient(http, token, TelegramApi.url(api));
+    public PollUpdates(String token, TelegramServer server, Consumer<List<Update>> consumer) {
+        this.http = server.client(LONGEST_POLL.plusSeconds(15));
+this.client = new OkHttpTelegramClient(http, token, server.url());
         this.consumer = consumer;
     }
 
@@ -132,10 +132,9 @@ public final class PollUpdates implements AutoCloseable {
                 return OBJECT_MAPPER.treeToValue(json, Update.class);
             } catch (JsonProcessingException e) {
                 LOG.error(
-                        "update {} can't be parsed and is skipped ({}): {}",
+                        "update {} can't be parsed and is skipped: {}",
                         json.get(UPDATE_ID),
-                        e.getOriginalMessage(),
-                        json);
+                        e.getOriginalMessage()); // without its text, which may be an invitation
                 Update update = new Update();
                 update.setUpdateId(json.get(UPDATE_ID).asInt());
                 return update;

@@ -1,5 +1,6 @@
 package io.landfall.bot.telegram;
 
+import java.util.concurrent.ConcurrentHashMap;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.DeliveryResult;
@@ -50,7 +51,7 @@ import org.telegram.telegrambots.meta.exceptions.TelegramApiRequestException;
 /** The Bot API, as much of it as this bot uses. Every answer becomes a {@link DeliveryResult}; nothing is thrown away. */
 public final class TelegramApi implements Messenger, FileSource, AutoCloseable {
     private static final Duration ANSWER = Duration.ofSeconds(30);
-    private static final Duration UPLOAD = Duration.ofMinutes(2);
+    private static final int MAX_UPLOADS = 3;
     private static final int BAD_REQUEST = 400;
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
@@ -62,29 +63,25 @@ public final class TelegramApi implements Messenger, FileSource, AutoCloseable {
     private final OkHttpTelegramClient client;
     private final DocumentSource documents;
     private final LedgerFiles tables;
+private final TelegramServer server;
+private final String token;
+private final Map<String, Integer> failedUploads = new ConcurrentHashMap<>();
 
     /** The library asks api.telegram.org for files, whatever its settings say. */
     private final URI files;
 
     /** Opens no connection yet. */
-    public TelegramApi(String token, URI api, DocumentSource documents, LedgerFiles tables) {
-        this.http = new OkHttpClient.Builder()
-                .readTimeout(ANSWER)
-                .writeTimeout(ANSWER)
-                .callTimeout(UPLOAD)
-                .build();
-        this.client = new OkHttpTelegramClient(http, token, url(api));
+    public TelegramApi(String token, TelegramServer server, DocumentSource documents, LedgerFiles tables) {
+        this.http = server.client(ANSWER);
+this.server = server;
+this.token = token;
+        this.client = new OkHttpTelegramClient(http, token, server.url());
         this.documents = documents;
         this.tables = tables;
-        this.files = api.resolve("/file/bot" + token + "/");
+        this.files = server.address().resolve("/file/bot" + token + "/");
     }
 
-    /** The API's address as telegrambots takes it. */
-    static TelegramUrl url(URI api) {
-        boolean secure = "https".equals(api.getScheme());
-        int port = api.getPort() >= 0 ? api.getPort() : (secure ? 443 : 80);
-        return new TelegramUrl(api.getScheme(), api.getHost(), port, false);
-    }
+    
 
     /** Asks who the token belongs to. */
     public BotIdentity identity() throws TokenRefusedException, UnreachableException {
@@ -132,6 +129,7 @@ public final class TelegramApi implements Messenger, FileSource, AutoCloseable {
     public InputStream open(String fileId) throws IOException, UndeliverableException {
         try {
             String path = client.execute(new GetFile(fileId)).getFilePath();
+if (path.startsWith("/")) { return server.openLocal(path, token); }
             Response answer = http.newCall(new Request.Builder()
                             .url(files.resolve(path).toString())
                             .build())
@@ -151,8 +149,31 @@ public final class TelegramApi implements Messenger, FileSource, AutoCloseable {
 
     @Override
     public DeliveryResult deliver(OutgoingMessage message, Optional<Integer> replyTo) {
-        try {
-            return new DeliveryResult.Done(execute(message, replyTo));
+Place place = new Place(message.chatId(), message.topic().orElse(null), reply(replyTo));
+DeliveryResult result = attempt(message, place);
+if (message.topic().isPresent() && result instanceof DeliveryResult.Refused refused && refused.problem().matches("(?i).*(thread not found|topic_closed|topic_deleted).*")) {
+result = attempt(message, new Place(message.chatId(), null, null));
+}
+if (message.isUpload() && result instanceof DeliveryResult.Unreachable failure) { return answers() ? failedUpload(message, failure.problem()) : failure; }
+failedUploads.remove(message.key());
+return result;
+}
+
+/** Where a new message goes. */
+private record Place(long chatId, @Nullable Integer topic, @Nullable ReplyParameters reply) {}
+
+private boolean answers() {
+try { identity(); return true; } catch (TokenRefusedException | UnreachableException e) { return false; }
+}
+
+/** Telegram answers, so the document is the trouble. It may have arrived, and is not sent for ever. */
+private DeliveryResult failedUpload(OutgoingMessage message, String problem) {
+failedUploads.merge(message.key(), 1, Integer::sum);
+return failedUploads.remove(message.key(), MAX_UPLOADS) ? new DeliveryResult.Refused(problem) : new DeliveryResult.Postponed(problem);
+}
+
+private DeliveryResult attempt(OutgoingMessage message, Place place) {
+try { return new DeliveryResult.Done(execute(message, place));
         } catch (UndeliverableException e) {
             return new DeliveryResult.Refused(String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -165,24 +186,25 @@ public final class TelegramApi implements Messenger, FileSource, AutoCloseable {
     @Override
     public void close() {
         http.dispatcher().executorService().shutdown();
-        http.connectionPool().evictAll();
+        http.dispatcher().cancelAll();
+http.connectionPool().evictAll();
     }
 
-    private int execute(OutgoingMessage message, Optional<Integer> replyTo)
+    private int execute(OutgoingMessage message, Place place)
             throws IOException, UndeliverableException, TelegramApiException {
         if (message.content() instanceof Content.Text text) {
             return message.messageId().isPresent()
                     ? change(message.chatId(), message.messageId().get(), text)
-                    : send(message.chatId(), text, reply(replyTo));
+                    : send(place, text);
         }
         if (message.content() instanceof Content.Report report) {
-            return send(message.chatId(), report, reply(replyTo));
+            return send(place, report);
         }
         if (message.content() instanceof Content.Table table) {
             byte[] content = tables.read(table.path())
                     .orElseThrow(() -> new UndeliverableException("the table was removed meanwhile"));
             InputFile file = new InputFile(new ByteArrayInputStream(content), table.name());
-            return send(message.chatId(), file, table.caption(), reply(replyTo));
+            return send(place, file, table.caption());
         }
         Content.Toast toast = (Content.Toast) message.content();
         client.execute(AnswerCallbackQuery.builder()
@@ -192,13 +214,13 @@ public final class TelegramApi implements Messenger, FileSource, AutoCloseable {
         return 0;
     }
 
-    private int send(long chatId, Content.Text text, @Nullable ReplyParameters reply) throws TelegramApiException {
+    private int send(Place place, Content.Text text) throws TelegramApiException {
         return client.execute(SendMessage.builder()
-                        .chatId(chatId)
+                        .chatId(place.chatId()).messageThreadId(place.topic())
                         .text(text.html())
                         .parseMode(ParseMode.HTML)
                         .replyMarkup(keyboard(text))
-                        .replyParameters(reply)
+                        .replyParameters(place.reply())
                         .disableNotification(text.silent())
                         .linkPreviewOptions(noPreview())
                         .build())
@@ -217,7 +239,7 @@ public final class TelegramApi implements Messenger, FileSource, AutoCloseable {
         return messageId;
     }
 
-    private int send(long chatId, Content.Report report, @Nullable ReplyParameters reply)
+    private int send(Place place, Content.Report report)
             throws IOException, UndeliverableException, TelegramApiException {
         List<InputMedia> album = new ArrayList<>();
         for (Content.Document document : report.documents()) {
@@ -226,27 +248,27 @@ public final class TelegramApi implements Messenger, FileSource, AutoCloseable {
         InputMedia last = album.get(album.size() - 1); // what is below the last one is below all
         if (album.size() == 1) {
             InputFile file = new InputFile(last.getNewMediaStream(), last.getMediaName());
-            return send(chatId, file, report.caption(), reply);
+            return send(place, file, report.caption());
         }
         last.setCaption(report.caption());
         last.setParseMode(ParseMode.HTML);
         return client.execute(SendMediaGroup.builder()
-                        .chatId(chatId)
+                        .chatId(place.chatId()).messageThreadId(place.topic())
                         .medias(album)
-                        .replyParameters(reply)
+                        .replyParameters(place.reply())
                         .build())
                 .get(0)
                 .getMessageId();
     }
 
-    private int send(long chatId, InputFile file, String caption, @Nullable ReplyParameters reply)
+    private int send(Place place, InputFile file, String caption)
             throws TelegramApiException {
         return client.execute(SendDocument.builder()
-                        .chatId(chatId)
+                        .chatId(place.chatId()).messageThreadId(place.topic())
                         .document(file)
                         .caption(caption)
                         .parseMode(ParseMode.HTML)
-                        .replyParameters(reply)
+                        .replyParameters(place.reply())
                         .build())
                 .getMessageId();
     }
@@ -282,7 +304,8 @@ public final class TelegramApi implements Messenger, FileSource, AutoCloseable {
         int code = code(e);
         String problem = problem(e);
         String lower = problem.toLowerCase(Locale.ROOT);
-        if (code == TOO_MANY) {
+        if (e instanceof TelegramApiRequestException request && request.getParameters() != null && request.getParameters().getMigrateToChatId() != null) { return new DeliveryResult.Moved(request.getParameters().getMigrateToChatId()); }
+if (code == TOO_MANY) {
             return new DeliveryResult.RateLimited(retryAfter(e));
         }
         if (code == 0 || code == UNAUTHORIZED || code == NOT_FOUND || code >= SERVER_ERRORS) {

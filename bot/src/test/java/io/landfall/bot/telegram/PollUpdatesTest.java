@@ -88,7 +88,7 @@ class PollUpdatesTest {
     void waitsLongerAfterEachPollThatFails() throws Exception {
         FakeTelegram gone = new FakeTelegram();
         gone.close();
-        try (PollUpdates polling = new PollUpdates("1:a", gone.address(), this::consume)) {
+        try (PollUpdates polling = new PollUpdates("1:a", TelegramServer.at(gone.address()), this::consume)) {
             Duration first = polling.poll();
 
             assertThat(first).isPositive();
@@ -102,6 +102,6 @@ class PollUpdatesTest {
     }
 
     private PollUpdates polling(Consumer<List<Update>> consumer) {
-        return new PollUpdates("1:a", telegram.address(), consumer);
+        return new PollUpdates("1:a", TelegramServer.at(telegram.address()), consumer);
     }
 }

@@ -116,6 +116,8 @@ public enum Setting {
     TELEGRAM_TOKEN(Kind.SECRET, "", "The bot's token from @BotFather. Without it the local run uses the local chat."),
     /** Telegram API. */
     TELEGRAM_API(Kind.URI, "https://api.telegram.org", "Address of the Bot API."),
+/** Files of an own Bot API server. */
+TELEGRAM_FILES(Kind.TEXT, "", "The absolute path at which the bot sees the folder (--dir) of your own Bot API server, if that runs with --local."),
     /** Allow-list. */
     TELEGRAM_ALLOW(Kind.TEXT, "", "Telegram user ids of the first admins, separated by commas; they let others in."),
     /** Chats. */
