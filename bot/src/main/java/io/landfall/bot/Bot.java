@@ -1,9 +1,7 @@
 package io.landfall.bot;
 
-import io.landfall.bot.account.WebAccounts;
 import io.javalin.router.JavalinDefaultRoutingApi;
-import io.landfall.bot.report.ReadReports;
-import io.landfall.bot.totals.FileDays;
+import io.landfall.bot.account.WebAccounts;
 import io.landfall.bot.command.BotCommand;
 import io.landfall.bot.command.ButtonAction;
 import io.landfall.bot.command.Commands;
@@ -75,6 +73,7 @@ import io.landfall.bot.receipt.SendReceipts;
 import io.landfall.bot.receipt.SenderMessages;
 import io.landfall.bot.report.GoneDocuments;
 import io.landfall.bot.report.OutboxDocuments;
+import io.landfall.bot.report.ReadReports;
 import io.landfall.bot.report.ReportCommand;
 import io.landfall.bot.report.ReportDeliveries;
 import io.landfall.bot.report.ReportPages;
@@ -94,6 +93,7 @@ import io.landfall.bot.subscription.MessagesCommand;
 import io.landfall.bot.table.TablePages;
 import io.landfall.bot.telegram.FileSource;
 import io.landfall.bot.text.Texts;
+import io.landfall.bot.totals.FileDays;
 import io.landfall.bot.totals.KeptFileTotals;
 import io.landfall.bot.totals.KeptTotals;
 import io.landfall.bot.upload.InboxFolder;
@@ -102,7 +102,6 @@ import io.landfall.bot.upload.SentFiles;
 import io.landfall.bot.upload.Uploads;
 import io.landfall.bot.web.PageChanges;
 import io.landfall.bot.web.Pages;
-import io.landfall.bot.web.Visitors;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.bot.web.WebServer;
@@ -303,7 +302,9 @@ final class Bot implements AutoCloseable {
                 new CommandResultNotifier(pending, paused),
                 new OwnCommands(
                         Map.of(
-                                Verb.LOGIN, accounts.handler(), Verb.DISMISS,
+                                Verb.LOGIN,
+                                accounts.handler(),
+                                Verb.DISMISS,
                                 new Attention(datasets),
                                 Verb.EXCUSE,
                                 new Excuses(datasets),
@@ -381,11 +382,16 @@ final class Bot implements AutoCloseable {
         return mails;
     }
 
-    ReadReports readReports() { return new ReadReports(database, reports, new OutboxDocuments(settings.outbox()), settings.eraseAfter(), changes, clock); }
+    ReadReports readReports() {
+        return new ReadReports(
+                database, reports, new OutboxDocuments(settings.outbox()), settings.eraseAfter(), changes, clock);
+    }
 
-FileDays fileDays() { return new FileDays(database, settings.rows(), datasets, changes::touch); }
+    FileDays fileDays() {
+        return new FileDays(database, settings.rows(), datasets, changes::touch);
+    }
 
-ExpiredRows expiredRows() {
+    ExpiredRows expiredRows() {
         return new ExpiredRows(datasets, hdfs, changes);
     }
 
@@ -442,8 +448,8 @@ ExpiredRows expiredRows() {
         work("upload-leftovers", () -> senderInbox.removeLeftovers(datasets));
         work("gone-documents", goneDocuments()::check);
         work("read-reports", readReports()::readNew);
-work("file-days", fileDays()::findNew);
-work("expired-rows", expiredRows()::check);
+        work("file-days", fileDays()::findNew);
+        work("expired-rows", expiredRows()::check);
         workers.add(BackgroundWorker.start("schedules", datasets.changes(), watchDatasets::look));
         work("forget-updates", answerUpdates::forgetOld);
         work("forget-events", takeEvents::forgetOld);
@@ -460,7 +466,7 @@ work("expired-rows", expiredRows()::check);
         SendMessages send = sendMessages(messenger);
         workers.add(BackgroundWorker.start("answer", toAnswer, answerUpdates::answerStored));
         workers.add(send.startUploads(toSend));
-workers.add(BackgroundWorker.start("send", toSend, send::sendDue));
+        workers.add(BackgroundWorker.start("send", toSend, send::sendDue));
         workers.add(BackgroundWorker.start("fetch", sentFiles.signal(), () -> sentFiles.fetchNext(sent)));
     }
 

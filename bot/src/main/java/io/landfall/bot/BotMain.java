@@ -79,7 +79,7 @@ public final class BotMain {
             BotMetrics metrics = new BotMetrics(database, bot.messages(), clock);
             WebServer pages = bot.pages(settings.webPort());
             LOG.info("bot: pages at {}", settings.webAddress().orElse(settings.here()));
-settings.web().warning().ifPresent(warning -> LOG.warn("{}", warning.english()));
+            settings.web().warning().ifPresent(warning -> LOG.warn("{}", warning.english()));
             ConsumeEvents events = new ConsumeEvents(consumer(settings), bot.takeEvents(), clock);
             try (KafkaEventSink publisher = new KafkaEventSink(producer(settings));
                     events;
@@ -88,7 +88,7 @@ settings.web().warning().ifPresent(warning -> LOG.warn("{}", warning.english()))
                     BotMetrics registered = metrics.register()) {
                 bot.start(publisher);
                 bot.work("certificate", pages::renewCertificate);
-bot.work("consume", events::takeNext);
+                bot.work("consume", events::takeNext);
                 bot.work("copy", () -> copies.write(database));
                 talk(settings, api, bot, registered, events, shutdown);
             }

@@ -1,14 +1,13 @@
 package io.landfall.bot;
 
-import io.landfall.bot.telegram.TelegramServer;
-import java.util.function.Supplier;
-import io.landfall.contract.settings.WebAccess;
 import io.landfall.bot.mail.MailAccount;
 import io.landfall.bot.table.RowsDatabase;
+import io.landfall.bot.telegram.TelegramServer;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
+import io.landfall.contract.settings.WebAccess;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * What the bot is set to.
@@ -89,7 +89,7 @@ public record BotSettings(
             problems.add(Setting.TELEGRAM_API.variable() + "=" + api + ": must be http://host:port or https://host");
         }
         Optional<TelegramServer> server = part(() -> TelegramServer.of(settings), problems);
-String database = settings.text(Setting.BOT_DATABASE);
+        String database = settings.text(Setting.BOT_DATABASE);
         if (!database.startsWith("jdbc:postgresql:")) {
             problems.add(Setting.BOT_DATABASE.variable() + (database.isEmpty() ? " is missing" : "=" + database)
                     + ": must be jdbc:postgresql://host:5432/database?user=name");
@@ -107,7 +107,9 @@ String database = settings.text(Setting.BOT_DATABASE);
             throw new InvalidSettingsException(problems);
         }
         return new BotSettings(
-                token, server.orElseThrow(), allowed,
+                token,
+                server.orElseThrow(),
+                allowed,
                 chats.isEmpty() ? List.copyOf(allowed) : chats,
                 language,
                 database,
@@ -121,18 +123,29 @@ String database = settings.text(Setting.BOT_DATABASE);
                 settings.uri(Setting.HDFS),
                 settings.uri(Setting.WEBHDFS),
                 settings.count(Setting.PORT_WEB),
-                web.orElseThrow(), new RowsDatabase(settings.text(Setting.POSTGRES), settings.text(Setting.POSTGRES_READER_PASSWORD)),
-                web.flatMap(WebAccess::address).filter(any -> isOnSwarm(settings)).map(BotSettings::behindProxy).orElseGet(() -> onThisMachine(settings)));
+                web.orElseThrow(),
+                new RowsDatabase(settings.text(Setting.POSTGRES), settings.text(Setting.POSTGRES_READER_PASSWORD)),
+                web.flatMap(WebAccess::address)
+                        .filter(any -> isOnSwarm(settings))
+                        .map(BotSettings::behindProxy)
+                        .orElseGet(() -> onThisMachine(settings)));
     }
 
     /** Reads a group of settings, or adds what is wrong with it. */
-private static <T> Optional<T> part(Supplier<T> reader, List<String> problems) {
-try { return Optional.of(reader.get()); } catch (InvalidSettingsException e) { problems.add(String.valueOf(e.getMessage())); return Optional.empty(); }
-}
+    private static <T> Optional<T> part(Supplier<T> reader, List<String> problems) {
+        try {
+            return Optional.of(reader.get());
+        } catch (InvalidSettingsException e) {
+            problems.add(String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
 
-private static boolean isOnSwarm(Settings settings) { return !"127.0.0.1".equals(settings.uri(Setting.WEBHDFS).getHost()); }
+    private static boolean isOnSwarm(Settings settings) {
+        return !"127.0.0.1".equals(settings.uri(Setting.WEBHDFS).getHost());
+    }
 
-private static Map<String, URI> onThisMachine(Settings settings) {
+    private static Map<String, URI> onThisMachine(Settings settings) {
         return Map.of(
                 "Flink",
                 URI.create("http://127.0.0.1:" + settings.count(Setting.PORT_FLINK) + "/"),
@@ -155,7 +168,9 @@ private static Map<String, URI> onThisMachine(Settings settings) {
     }
 
     /** Where people on other machines see the pages, if they do. */
-public Optional<URI> webAddress() { return web.address(); }
+    public Optional<URI> webAddress() {
+        return web.address();
+    }
 
     @Override
     public String toString() {

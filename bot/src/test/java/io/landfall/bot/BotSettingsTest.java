@@ -29,7 +29,8 @@ class BotSettingsTest {
     @Test
     void linksToPagesThatTheReaderCanOpen() {
         assertThat(with(Map.of()).tools()).containsEntry("Flink", URI.create("http://127.0.0.1:18081/"));
-        assertThat(with(Map.of(Setting.WEB_ADDRESS, "http://10.0.0.1:8000", Setting.WEBHDFS, "http://namenode:9870")).tools())
+        assertThat(with(Map.of(Setting.WEB_ADDRESS, "http://10.0.0.1:8000", Setting.WEBHDFS, "http://namenode:9870"))
+                        .tools())
                 .containsEntry("Flink", URI.create("http://10.0.0.1:8081/"))
                 .containsEntry("Grafana", URI.create("http://10.0.0.1:3000/grafana/"));
     }

@@ -1,6 +1,5 @@
 package io.landfall.bot;
 
-import io.landfall.contract.text.SecretCode;
 import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Command;
@@ -11,6 +10,7 @@ import io.landfall.contract.ledger.RejectedRows;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.contract.text.SecretCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
 package io.landfall.bot;
 
-import io.landfall.bot.telegram.TelegramServer;
-import io.landfall.contract.settings.WebAccess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -12,8 +10,10 @@ import io.landfall.bot.outgoing.FakeMessenger;
 import io.landfall.bot.outgoing.PublishEvents;
 import io.landfall.bot.outgoing.SendMessages;
 import io.landfall.bot.table.RowsDatabase;
+import io.landfall.bot.telegram.TelegramServer;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.settings.WebAccess;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,10 +60,12 @@ final class LoneBot implements AutoCloseable {
     }
 
     /** A bot that sends mail with this account. */
-    LoneBot(Path folder, URI webHdfs, Optional<URI> webAddress, RowsDatabase rows, MailAccount mail, Long... chats) { this(folder, webHdfs, new WebAccess(webAddress, "127.0.0.1", Optional.empty()), rows, mail, chats); }
+    LoneBot(Path folder, URI webHdfs, Optional<URI> webAddress, RowsDatabase rows, MailAccount mail, Long... chats) {
+        this(folder, webHdfs, new WebAccess(webAddress, "127.0.0.1", Optional.empty()), rows, mail, chats);
+    }
 
-/** A bot whose pages are reached in this way. */
-LoneBot(Path folder, URI webHdfs, WebAccess web, RowsDatabase rows, MailAccount mail, Long... chats) {
+    /** A bot whose pages are reached in this way. */
+    LoneBot(Path folder, URI webHdfs, WebAccess web, RowsDatabase rows, MailAccount mail, Long... chats) {
         BotSettings settings = new BotSettings(
                 "local",
                 TelegramServer.at(URI.create("http://127.0.0.1")),
@@ -80,7 +82,8 @@ LoneBot(Path folder, URI webHdfs, WebAccess web, RowsDatabase rows, MailAccount 
                 Duration.ofDays(7),
                 URI.create("hdfs://127.0.0.1/landfall"),
                 webHdfs,
-                0, web,
+                0,
+                web,
                 rows,
                 Map.of("Flink", URI.create("http://127.0.0.1:2/")));
         database = TestDatabase.open(folder);

@@ -1,200 +1,292 @@
 package io.landfall.bot;
 
-import java.net.http.HttpResponse;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.bot.text.Texts;
+import io.landfall.chat.Browser;
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.EventData.Document;
+import io.landfall.contract.event.EventData.ReportReady;
+import io.landfall.contract.event.EventType;
+import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
-import org.dhatim.fastexcel.Worksheet;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Glob;
 import java.io.ByteArrayOutputStream;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.stream.Stream;
-import io.landfall.contract.message.Message;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.HashMap;
-import io.landfall.chat.Browser;
-import java.util.concurrent.FutureTask;
-import java.nio.file.Files;
-import io.landfall.bot.text.Texts;
-import java.util.HexFormat;
-import java.math.BigDecimal;
-import java.time.Duration;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.AfterEach;
-import io.landfall.contract.event.StageEvent;
-import java.util.Optional;
 import java.io.IOException;
-import java.time.LocalDate;
-import java.util.List;
-import io.landfall.contract.event.EventData.Document;
+import java.math.BigDecimal;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import io.landfall.contract.event.EventData.ReportReady;
-import io.landfall.contract.event.EventData;
-import org.dhatim.fastexcel.Workbook;
-import io.landfall.contract.json.Json;
-import io.landfall.contract.event.EventType;
 import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Reports of January, while the files of January and February change. */
 class OutdatedReportsTest {
-private static final Map<String, String> JANUARY = Map.of("dataset", Offices.DATASET, "from", "2026-01-01", "to", "2026-01-31");
-private static final String MARK = ">outdated<";
+    private static final Map<String, String> JANUARY =
+            Map.of("dataset", Offices.DATASET, "from", "2026-01-01", "to", "2026-01-31");
+    private static final String MARK = ">outdated<";
 
-@TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
-private Offices offices;
-private FileRef north;
-private FileRef south;
-private FileRef february;
+    private Offices offices;
+    private FileRef north;
+    private FileRef south;
+    private FileRef february;
 
-@BeforeEach void start() throws Exception {
-offices = new Offices(folder, Offices.CONTRACT);
-north = offices.store("north.csv", "North", "2026-01-10", 1, 100.10);
-south = offices.store("south.csv", "Юг", "2026-01-20", 1, 2000);
-february = offices.store("february.csv", "North", "2026-02-10", 1, 5);
-offices.look();
-}
+    @BeforeEach
+    void start() throws Exception {
+        offices = new Offices(folder, Offices.CONTRACT);
+        north = offices.store("north.csv", "North", "2026-01-10", 1, 100.10);
+        south = offices.store("south.csv", "Юг", "2026-01-20", 1, 2000);
+        february = offices.store("february.csv", "North", "2026-02-10", 1, 5);
+        offices.look();
+    }
 
-@AfterEach void stop() { offices.close(); }
+    @AfterEach
+    void stop() {
+        offices.close();
+    }
 
-@Test void marksAReportOnlyForFilesOfItsDaysAndShowsWhatMoved() throws Exception {
-report("r1", JANUARY, List.of(north, south, february), true, "North 100.10", "South 2000", "Total 2100.10");
-FileRef other = changed(february);
-offices.store("march.csv", "North", "2026-03-01", 1, 5);
-take("failed", TestEvents.failed(next(south), "damaged").data());
-assertThat(page("/reports")).doesNotContain(MARK);
+    @Test
+    void marksAReportOnlyForFilesOfItsDaysAndShowsWhatMoved() throws Exception {
+        report("r1", JANUARY, List.of(north, south, february), true, "North 100.10", "South 2000", "Total 2100.10");
+        FileRef other = changed(february);
+        offices.store("march.csv", "North", "2026-03-01", 1, 5);
+        take("failed", TestEvents.failed(next(south), "damaged").data());
+        assertThat(page("/reports")).doesNotContain(MARK);
 
-FileRef corrected = changed(north);
-FileRef late = offices.store("east.csv", "North", "2026-01-31", 1, 7);
-assertThat(page("/reports")).containsOnlyOnce(MARK).contains("/reports/r1/again");
-assertThat(changes("r1")).contains("north.csv was corrected", "east.csv arrived later").doesNotContain("february", "march", "south.csv");
+        FileRef corrected = changed(north);
+        FileRef late = offices.store("east.csv", "North", "2026-01-31", 1, 7);
+        assertThat(page("/reports")).containsOnlyOnce(MARK).contains("/reports/r1/again");
+        assertThat(changes("r1"))
+                .contains("north.csv was corrected", "east.csv arrived later")
+                .doesNotContain("february", "march", "south.csv");
 
-Map<String, String> again = again("r1");
-assertThat(again).containsAllEntriesOf(JANUARY).containsEntry("revision", "2");
-report("r2", again, List.of(corrected, south, other, late), true, "<East> 7", "North 90.05", "South 2000", "Total 2097.05");
-assertThat(page("/reports")).containsOnlyOnce(MARK).doesNotContain("/again");
-assertThat(changes("r1")).contains("By office", "&lt;East&gt; Amount – 7.00", "North Amount 100.10 90.05 -10.05", "Total Amount 2,100.10 2,097.05 -3.05").doesNotContain("South");
+        Map<String, String> again = again("r1");
+        assertThat(again).containsAllEntriesOf(JANUARY).containsEntry("revision", "2");
+        report(
+                "r2",
+                again,
+                List.of(corrected, south, other, late),
+                true,
+                "<East> 7",
+                "North 90.05",
+                "South 2000",
+                "Total 2097.05");
+        assertThat(page("/reports")).containsOnlyOnce(MARK).doesNotContain("/again");
+        assertThat(changes("r1"))
+                .contains(
+                        "By office",
+                        "&lt;East&gt; Amount – 7.00",
+                        "North Amount 100.10 90.05 -10.05",
+                        "Total Amount 2,100.10 2,097.05 -3.05")
+                .doesNotContain("South");
 
-offices.sql("update landfall.climate_daily set day = '2026-01-15' where day = '2026-02-10'");
-changed(other);
-assertThat(changes("r2")).contains("february.csv was corrected");
-}
+        offices.sql("update landfall.climate_daily set day = '2026-01-15' where day = '2026-02-10'");
+        changed(other);
+        assertThat(changes("r2")).contains("february.csv was corrected");
+    }
 
-@Test void comparesAfterAWithdrawalWithoutItsRowsUntilItsCopiesAreErased() throws Exception {
-Path workbook = report("r1", JANUARY, List.of(north, south), true, "North 100", "Secret 20", "Total 120");
-assertThat(page("/reports")).doesNotContain(MARK);
-take("gone", new EventData.FileWithdrawn(next(south), "it has names", TestEvents.BEGIN));
-Files.delete(workbook);
-report("r2", again("r1"), List.of(north), true, "North 100", "Total 100");
+    @Test
+    void comparesAfterAWithdrawalWithoutItsRowsUntilItsCopiesAreErased() throws Exception {
+        Path workbook = report("r1", JANUARY, List.of(north, south), true, "North 100", "Secret 20", "Total 120");
+        assertThat(page("/reports")).doesNotContain(MARK);
+        take("gone", new EventData.FileWithdrawn(next(south), "it has names", TestEvents.BEGIN));
+        Files.delete(workbook);
+        report("r2", again("r1"), List.of(north), true, "North 100", "Total 100");
 
-assertThat(changes("r1")).contains("south.csv was withdrawn", "Total Amount 120.00 100.00 -20.00", "not shown").doesNotContain("Secret");
-offices.lone.clock.pass(Duration.ofDays(7));
-assertThat(changes("r1")).contains("cannot be compared");
-assertThat(TestDatabase.number(offices.lone.database, "select count(*) from report where figures like '%Secret%'")).isZero();
-}
+        assertThat(changes("r1"))
+                .contains("south.csv was withdrawn", "Total Amount 120.00 100.00 -20.00", "not shown")
+                .doesNotContain("Secret");
+        offices.lone.clock.pass(Duration.ofDays(7));
+        assertThat(changes("r1")).contains("cannot be compared");
+        assertThat(TestDatabase.number(
+                        offices.lone.database, "select count(*) from report where figures like '%Secret%'"))
+                .isZero();
+    }
 
-@Test void judgesOlderReportsByTheirRecordsOrElseByTheirTime() throws Exception {
-Map<String, String> some = Map.of("dataset", Offices.DATASET, "files", "{north,a b=c}.csv");
-report("some", some, List.of(north), false, "Total 1");
-Path lost = report("lost", JANUARY, List.of(north, south), false, "Total 1");
-Files.delete(Path.of(lost.toString().replace(".xlsx", ".json")));
-take("own", TestEvents.ready(Optional.of(south), List.of(TestEvents.document("docx")), Optional.empty()).data());
-assertThat(page("/reports")).doesNotContain(MARK);
+    @Test
+    void judgesOlderReportsByTheirRecordsOrElseByTheirTime() throws Exception {
+        Map<String, String> some = Map.of("dataset", Offices.DATASET, "files", "{north,a b=c}.csv");
+        report("some", some, List.of(north), false, "Total 1");
+        Path lost = report("lost", JANUARY, List.of(north, south), false, "Total 1");
+        Files.delete(Path.of(lost.toString().replace(".xlsx", ".json")));
+        take(
+                "own",
+                TestEvents.ready(Optional.of(south), List.of(TestEvents.document("docx")), Optional.empty())
+                        .data());
+        assertThat(page("/reports")).doesNotContain(MARK);
 
-take("replaced", new EventData.FileWithdrawn(next(south), Message.of("replace.replaced").with("file", "south [2].csv"), TestEvents.BEGIN));
-assertThat(changes("some")).contains("None of its files has changed");
-assertThat(changes("lost")).contains("south.csv was replaced by south [2].csv");
-assertThat(page("/files/" + south.key())).contains(MARK);
-Glob successor = Glob.of(again("climate-daily-r1").getOrDefault("files", ""));
-assertThat(Stream.of("south [2].csv", "south 2.csv", "old south [2].csv").filter(successor::matches)).containsExactly("south [2].csv");
+        take(
+                "replaced",
+                new EventData.FileWithdrawn(
+                        next(south), Message.of("replace.replaced").with("file", "south [2].csv"), TestEvents.BEGIN));
+        assertThat(changes("some")).contains("None of its files has changed");
+        assertThat(changes("lost")).contains("south.csv was replaced by south [2].csv");
+        assertThat(page("/files/" + south.key())).contains(MARK);
+        Glob successor = Glob.of(again("climate-daily-r1").getOrDefault("files", ""));
+        assertThat(Stream.of("south [2].csv", "south 2.csv", "old south [2].csv")
+                        .filter(successor::matches))
+                .containsExactly("south [2].csv");
 
-changed(north);
-assertThat(changes("some")).contains("north.csv was corrected");
-assertThat(again("some")).containsAllEntriesOf(some).doesNotContainKeys("from", "to");
-}
+        changed(north);
+        assertThat(changes("some")).contains("north.csv was corrected");
+        assertThat(again("some")).containsAllEntriesOf(some).doesNotContainKeys("from", "to");
+    }
 
-@Test @Tag("long") void fitsEveryScreen() throws Exception {
-report("r1", JANUARY, List.of(north, south), true, "Казань 1234100.10", "Total 2234100.10");
-report("r2", again("r1"), List.of(changed(north), south), true, "Казань 1234090.05", "Пермь 7000", "Total 2241090.05");
-changed(south);
-assertThat(page("/reports")).contains(MARK);
-try (Browser browser = Browser.start(folder.resolve("browser"), false)) {
-for (String language : Texts.LANGUAGES) {
-browser.driver().get(offices.address("/reports"));
-browser.driver().executeScript("document.cookie = 'language=' + arguments[0]", language);
-browser.driver().navigate().refresh();
-assertThat(PageFit.problems(browser, "outdated-list-" + language)).isEmpty();
-browser.await("a[href='/reports/r1/changes']").click();
-browser.await(".moves");
-assertThat(PageFit.problems(browser, "outdated-" + language)).isEmpty();
-}
-}
-}
+    @Test
+    @Tag("long")
+    void fitsEveryScreen() throws Exception {
+        report("r1", JANUARY, List.of(north, south), true, "Казань 1234100.10", "Total 2234100.10");
+        report(
+                "r2",
+                again("r1"),
+                List.of(changed(north), south),
+                true,
+                "Казань 1234090.05",
+                "Пермь 7000",
+                "Total 2241090.05");
+        changed(south);
+        assertThat(page("/reports")).contains(MARK);
+        try (Browser browser = Browser.start(folder.resolve("browser"), false)) {
+            for (String language : Texts.LANGUAGES) {
+                browser.driver().get(offices.address("/reports"));
+                browser.driver().executeScript("document.cookie = 'language=' + arguments[0]", language);
+                browser.driver().navigate().refresh();
+                assertThat(PageFit.problems(browser, "outdated-list-" + language))
+                        .isEmpty();
+                browser.await("a[href='/reports/r1/changes']").click();
+                browser.await(".moves");
+                assertThat(PageFit.problems(browser, "outdated-" + language)).isEmpty();
+            }
+        }
+    }
 
-private static FileRef next(FileRef file) { return new FileRef(file.dataset(), file.fileId(), file.generation() + 1, file.name()); }
+    private static FileRef next(FileRef file) {
+        return new FileRef(file.dataset(), file.fileId(), file.generation() + 1, file.name());
+    }
 
-private FileRef changed(FileRef file) {
-take(next(file).key(), TestEvents.sealed(next(file)).data());
-offices.sql("update landfall.files set generation = generation + 1 where file_id = ?", file.fileId());
-return next(file);
-}
+    private FileRef changed(FileRef file) {
+        take(next(file).key(), TestEvents.sealed(next(file)).data());
+        offices.sql("update landfall.files set generation = generation + 1 where file_id = ?", file.fileId());
+        return next(file);
+    }
 
-private void take(String id, EventData data) {
-offices.lone.clock.pass(Duration.ofSeconds(1));
-offices.lone.bot.takeEvents().take(new StageEvent(id, id, StageEvent.FLINK_JOB, offices.lone.clock.instant(), EventType.of(data).sequence(), data));
-}
+    private void take(String id, EventData data) {
+        offices.lone.clock.pass(Duration.ofSeconds(1));
+        offices.lone
+                .bot
+                .takeEvents()
+                .take(new StageEvent(
+                        id,
+                        id,
+                        StageEvent.FLINK_JOB,
+                        offices.lone.clock.instant(),
+                        EventType.of(data).sequence(),
+                        data));
+    }
 
-/** Presses the button, and returns the arguments of its command. */
-private Map<String, String> again(String id) throws Exception {
-offices.published.clear();
-FutureTask<HttpResponse<String>> press = new FutureTask<>(() -> offices.ask("POST", "/reports/" + id + "/again", ""));
-new Thread(press).start();
-Eventually.holds(() -> !offices.commands().isEmpty());
-offices.published.forEach(event -> offices.lone.answer(event, any -> "made", EventData.Outcome.DONE));
-assertThat(press.get().body()).isEqualTo("made");
-return offices.commands().get(0).arguments();
-}
+    /** Presses the button, and returns the arguments of its command. */
+    private Map<String, String> again(String id) throws Exception {
+        offices.published.clear();
+        FutureTask<HttpResponse<String>> press =
+                new FutureTask<>(() -> offices.ask("POST", "/reports/" + id + "/again", ""));
+        new Thread(press).start();
+        Eventually.holds(() -> !offices.commands().isEmpty());
+        offices.published.forEach(event -> offices.lone.answer(event, any -> "made", EventData.Outcome.DONE));
+        assertThat(press.get().body()).isEqualTo("made");
+        return offices.commands().get(0).arguments();
+    }
 
-/** Stands for the report service; without coverage for that of 1.0. Returns the workbook. */
-private Path report(String id, Map<String, String> arguments, List<FileRef> files, boolean hasCoverage, String... lines) throws Exception {
-String name = "climate-daily/climate-daily_2026-01-01_2026-01-31_" + FileRef.idOf(Offices.DATASET, id).substring(0, 12);
-Map<String, Object> record = new HashMap<>(Map.of("madeFrom", Map.of("files", files.stream().map(file -> Map.of("key", file.key())).toList())));
-if (hasCoverage) { record.put("coverage", Map.of("timeColumn", "day", "firstDay", "2026-01-01", "unusedFiles", List.of(february.fileId()))); }
-Files.createDirectories(folder.resolve(Offices.DATASET));
-Files.write(folder.resolve(name + ".json"), Json.bytes(record));
-byte[] xlsx = workbook(lines);
-take("command-" + id, new EventData.Command("report", arguments, "web"));
-take(id, new ReportReady(id, Offices.DATASET, "table-totals", Optional.empty(), LocalDate.of(2026, 1, 1), LocalDate.of(2026, 1, 31), "Sales", "Sales", Integer.parseInt(arguments.getOrDefault("revision", "1")),
-List.of(new Document("xlsx", name + ".xlsx", xlsx.length, HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(xlsx)))), Optional.of("command-" + id)));
-return Files.write(folder.resolve(name + ".xlsx"), xlsx);
-}
+    /** Stands for the report service; without coverage for that of 1.0. Returns the workbook. */
+    private Path report(
+            String id, Map<String, String> arguments, List<FileRef> files, boolean hasCoverage, String... lines)
+            throws Exception {
+        String name = "climate-daily/climate-daily_2026-01-01_2026-01-31_"
+                + FileRef.idOf(Offices.DATASET, id).substring(0, 12);
+        Map<String, Object> record = new HashMap<>(Map.of(
+                "madeFrom",
+                Map.of(
+                        "files",
+                        files.stream().map(file -> Map.of("key", file.key())).toList())));
+        if (hasCoverage) {
+            record.put(
+                    "coverage",
+                    Map.of("timeColumn", "day", "firstDay", "2026-01-01", "unusedFiles", List.of(february.fileId())));
+        }
+        Files.createDirectories(folder.resolve(Offices.DATASET));
+        Files.write(folder.resolve(name + ".json"), Json.bytes(record));
+        byte[] xlsx = workbook(lines);
+        take("command-" + id, new EventData.Command("report", arguments, "web"));
+        take(
+                id,
+                new ReportReady(
+                        id,
+                        Offices.DATASET,
+                        "table-totals",
+                        Optional.empty(),
+                        LocalDate.of(2026, 1, 1),
+                        LocalDate.of(2026, 1, 31),
+                        "Sales",
+                        "Sales",
+                        Integer.parseInt(arguments.getOrDefault("revision", "1")),
+                        List.of(new Document(
+                                "xlsx",
+                                name + ".xlsx",
+                                xlsx.length,
+                                HexFormat.of()
+                                        .formatHex(MessageDigest.getInstance("SHA-256")
+                                                .digest(xlsx)))),
+                        Optional.of("command-" + id)));
+        return Files.write(folder.resolve(name + ".xlsx"), xlsx);
+    }
 
-private static byte[] workbook(String... lines) throws IOException {
-ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-try (Workbook workbook = new Workbook(bytes, "test", "1.0")) {
-Worksheet sheet = workbook.newWorksheet("Totals");
-sheet.value(0, 0, "By office");
-sheet.value(1, 0, "No.");
-sheet.value(1, 1, "Office");
-sheet.value(1, 2, "Amount");
-for (int i = 0; i < lines.length; i++) {
-String[] words = lines[i].split(" ", 2);
-sheet.value(i + 2, 0, i + 1);
-sheet.value(i + 2, 1, words[0]);
-sheet.value(i + 2, 2, new BigDecimal(words[1]));
-sheet.style(i + 2, 2).format("0.00").set();
-}
-}
-return bytes.toByteArray();
-}
+    private static byte[] workbook(String... lines) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (Workbook workbook = new Workbook(bytes, "test", "1.0")) {
+            Worksheet sheet = workbook.newWorksheet("Totals");
+            sheet.value(0, 0, "By office");
+            sheet.value(1, 0, "No.");
+            sheet.value(1, 1, "Office");
+            sheet.value(1, 2, "Amount");
+            for (int i = 0; i < lines.length; i++) {
+                String[] words = lines[i].split(" ", 2);
+                sheet.value(i + 2, 0, i + 1);
+                sheet.value(i + 2, 1, words[0]);
+                sheet.value(i + 2, 2, new BigDecimal(words[1]));
+                sheet.style(i + 2, 2).format("0.00").set();
+            }
+        }
+        return bytes.toByteArray();
+    }
 
-private String page(String path) throws Exception {
-offices.lone.bot.readReports().readNew();
-offices.lone.bot.fileDays().findNew();
-HttpResponse<String> answer = offices.ask("GET", path, "");
-assertThat(answer.statusCode()).isEqualTo(200);
-return answer.body();
-}
+    private String page(String path) throws Exception {
+        offices.lone.bot.readReports().readNew();
+        offices.lone.bot.fileDays().findNew();
+        HttpResponse<String> answer = offices.ask("GET", path, "");
+        assertThat(answer.statusCode()).isEqualTo(200);
+        return answer.body();
+    }
 
-private String changes(String id) throws Exception { return page("/reports/" + id + "/changes").replaceAll("<[^>]*>", " ").replaceAll("\\s+", " "); }
+    private String changes(String id) throws Exception {
+        return page("/reports/" + id + "/changes").replaceAll("<[^>]*>", " ").replaceAll("\\s+", " ");
+    }
 }

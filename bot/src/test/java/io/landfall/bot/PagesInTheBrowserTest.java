@@ -1,6 +1,5 @@
 package io.landfall.bot;
 
-import io.landfall.contract.settings.WebAccess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.contracts.MessagePages;
@@ -19,6 +18,7 @@ import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RejectedRows;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.settings.WebAccess;
 import io.landfall.contract.source.TopicSource;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ProposedContract;
@@ -200,7 +200,8 @@ final class PagesInTheBrowserTest {
             routes.before(context -> context.attribute("person", new Person(0, "", Role.ADMIN, List.of())));
             routes.get("/", context -> Pages.show(context, "messages", values));
         };
-        try (WebServer its = new WebServer(List.of(page), new WebAccess(Optional.empty(), "127.0.0.1", Optional.empty()), 0)) {
+        try (WebServer its =
+                new WebServer(List.of(page), new WebAccess(Optional.empty(), "127.0.0.1", Optional.empty()), 0)) {
             browser.driver().get("http://127.0.0.1:" + its.port() + "/");
             assertThat(PageFit.problems(browser, "messages")).isEmpty();
         }

@@ -1,17 +1,17 @@
 package io.landfall.bot;
 
-import io.landfall.bot.telegram.TelegramServer;
-import io.landfall.contract.settings.Settings;
-import io.landfall.contract.settings.WebAccess;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.mail.MailAccount;
 import io.landfall.bot.report.OutboxDocuments;
 import io.landfall.bot.table.RowsDatabase;
 import io.landfall.bot.telegram.PollUpdates;
 import io.landfall.bot.telegram.TelegramApi;
+import io.landfall.bot.telegram.TelegramServer;
 import io.landfall.bot.web.WebServer;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.settings.Settings;
+import io.landfall.contract.settings.WebAccess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -43,7 +43,8 @@ final class RunningBot implements AutoCloseable {
         Clock clock = Clock.offset(
                 Clock.systemUTC(), Duration.between(Instant.now(), TestEvents.BEGIN.plus(Duration.ofMinutes(1))));
         BotSettings settings = new BotSettings(
-                "local", TelegramServer.at(address),
+                "local",
+                TelegramServer.at(address),
                 Set.of(1001L),
                 List.of(1001L),
                 "en",
@@ -57,14 +58,16 @@ final class RunningBot implements AutoCloseable {
                 Duration.ofDays(7),
                 URI.create("hdfs://127.0.0.1/landfall"),
                 URI.create("http://127.0.0.1:1"),
-                0, WebAccess.of(Settings.of(Map.of())),
+                0,
+                WebAccess.of(Settings.of(Map.of())),
                 new RowsDatabase("", ""),
                 Map.of());
         database = TestDatabase.open(folder);
         TestEvents.keepDatasets(database);
         bot = new Bot(database, settings, clock);
         api = new TelegramApi(
-                settings.token(), settings.api(),
+                settings.token(),
+                settings.api(),
                 new OutboxDocuments(settings.outbox()),
                 WebHdfsFiles.at(settings.webHdfs(), settings.hdfs()));
         polling = new PollUpdates("local", settings.api(), bot.storeUpdates());

@@ -3,7 +3,6 @@ package io.landfall.bot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.dataset.Datasets;
-import io.landfall.contract.text.SecretCode;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.upload.InboxFolder;
 import io.landfall.bot.upload.SenderInbox;
@@ -13,6 +12,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ContractStore;
+import io.landfall.contract.text.SecretCode;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

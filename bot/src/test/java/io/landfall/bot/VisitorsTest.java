@@ -129,6 +129,8 @@ class VisitorsTest {
     void letsInPeopleWithSomeDatasets() throws Exception {
         says(7, says(LoneBot.CHAT, "/invite sender climate-daily", INVITATION), Pattern.compile("Landfall"));
         HttpClient browser = browser();
-        assertThat(ask(browser, "POST", says(7, "/web", LINK)).body()).contains("weather.csv").doesNotContain("climate-hourly");
+        assertThat(ask(browser, "POST", says(7, "/web", LINK)).body())
+                .contains("weather.csv")
+                .doesNotContain("climate-hourly");
     }
 }

@@ -1,6 +1,5 @@
 package io.landfall.cli;
 
-import io.landfall.cli.start.LoginCommand;
 import io.landfall.cli.Word.Needs;
 import io.landfall.cli.context.CommandContext;
 import io.landfall.cli.context.LocalContext;
@@ -29,6 +28,7 @@ import io.landfall.cli.operation.RestoreLocallyCommand;
 import io.landfall.cli.start.CleanCommand;
 import io.landfall.cli.start.DemoCommand;
 import io.landfall.cli.start.DownCommand;
+import io.landfall.cli.start.LoginCommand;
 import io.landfall.cli.start.LogsCommand;
 import io.landfall.cli.start.ServeCommand;
 import io.landfall.cli.start.StatusCommand;
@@ -148,7 +148,7 @@ public final class CommandTree {
             case ACCEPT -> new AcceptCommand(context);
             case CONTRACTS -> new ContractsCommand(context);
             case LOGIN -> new LoginCommand(context);
-case BACKUP -> new BackupCommand(context);
+            case BACKUP -> new BackupCommand(context);
             case DEPLOYMENTS -> new DeploymentsCommand(context);
             case REDEPLOY -> new RedeployCommand(context);
             case DRAFT -> VerbLine.literal(new DraftCommand(local().tools()));

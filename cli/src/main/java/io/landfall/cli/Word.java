@@ -31,8 +31,11 @@ public enum Word {
     REPORT(Group.REPORTS, Needs.LIBRARIES, "Make a report; check, preview and compare forms and documents"),
     INSTALL(Group.OPERATION, Needs.LOCAL_RUN, "Write a unit by which systemd starts Landfall at boot"),
     DOCTOR(Group.OPERATION, Needs.LOCAL_RUN, "Check what this installation needs, and show what to mend"),
-    LOGIN(Group.OPERATION, Needs.INSTALLATION, "Print a link that makes an admin of the web page, or sets a new password"),
-BACKUP(Group.OPERATION, Needs.INSTALLATION, "Copy everything that is kept into a folder"),
+    LOGIN(
+            Group.OPERATION,
+            Needs.INSTALLATION,
+            "Print a link that makes an admin of the web page, or sets a new password"),
+    BACKUP(Group.OPERATION, Needs.INSTALLATION, "Copy everything that is kept into a folder"),
     RESTORE(Group.OPERATION, Needs.INSTALLATION, "Start with the data of a backup"),
     CLEAN(Group.OPERATION, Needs.LOCAL_RUN, "Remove all data of the local run"),
     DEPLOYMENTS(Group.OPERATION, Needs.INSTALLATION, "Show what was deployed when, and which releases are kept"),

@@ -1,6 +1,7 @@
 package io.landfall.bot.account;
 
 import io.landfall.bot.person.Person;
+
 /**
  * A person in the list of people.
  *
@@ -8,6 +9,8 @@ import io.landfall.bot.person.Person;
  * @param isFixed whether the reader can't change the role: it is the reader's own, or that of an admin of the settings
  */
 public record Member(Person person, int logins, boolean isFixed) {
-/** The name, or Telegram's number if there is none. */
-public String name() { return person.name().isEmpty() ? Long.toString(person.id()) : person.name(); }
+    /** The name, or Telegram's number if there is none. */
+    public String name() {
+        return person.name().isEmpty() ? Long.toString(person.id()) : person.name();
+    }
 }

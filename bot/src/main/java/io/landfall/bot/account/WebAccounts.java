@@ -1,62 +1,84 @@
 package io.landfall.bot.account;
 
-import java.util.List;
-import io.landfall.bot.database.Database;
-import java.util.Objects;
 import io.javalin.http.Context;
-import io.landfall.bot.dataset.Datasets;
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.person.Logins;
-import io.landfall.bot.web.Visitors;
-import java.util.Optional;
-import io.landfall.bot.outgoing.OutgoingMessages;
-import io.landfall.contract.settings.WebAccess;
-import io.landfall.bot.control.OwnCommands;
-import java.net.URI;
 import io.landfall.bot.command.BotCommand;
-import io.landfall.bot.web.WebCommands;
+import io.landfall.bot.control.OwnCommands;
+import io.landfall.bot.database.Database;
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.person.CommandRecords;
-import java.util.UUID;
-import java.time.Clock;
+import io.landfall.bot.person.Logins;
 import io.landfall.bot.person.Persons;
+import io.landfall.bot.web.Visitors;
+import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
+import io.landfall.contract.settings.WebAccess;
+import java.net.URI;
+import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+
 /** The pages and the command for people with a password, and what they share. */
 public final class WebAccounts {
-final Database database;
-final Persons persons;
-final Logins logins;
-final Visitors visitors;
-final Accounts accounts;
-final AccountLinks links;
-final Passwords passwords;
-final Clock clock;
-private final Optional<URI> address;
+    final Database database;
+    final Persons persons;
+    final Logins logins;
+    final Visitors visitors;
+    final Accounts accounts;
+    final AccountLinks links;
+    final Passwords passwords;
+    final Clock clock;
+    private final Optional<URI> address;
 
-/** Without an address for other machines there are no logins. */
-public WebAccounts(Database database, Persons persons, WebAccess access, Clock clock) {
-this.database = database; this.persons = persons; this.logins = new Logins(persons, clock); this.visitors = new Visitors(database, logins, access);
-this.accounts = new Accounts(persons); this.links = new AccountLinks(clock); this.passwords = new Passwords(clock); this.clock = clock; this.address = access.address(); }
+    /** Without an address for other machines there are no logins. */
+    public WebAccounts(Database database, Persons persons, WebAccess access, Clock clock) {
+        this.database = database;
+        this.persons = persons;
+        this.logins = new Logins(persons, clock);
+        this.visitors = new Visitors(database, logins, access);
+        this.accounts = new Accounts(persons);
+        this.links = new AccountLinks(clock);
+        this.passwords = new Passwords(clock);
+        this.clock = clock;
+        this.address = access.address();
+    }
 
-/** The check of all requests, and the pages of logins and people. */
-public WebFeature pages(WebCommands commands, Datasets datasets, OutgoingMessages messages) {
-return routes -> {
-visitors.addTo(routes);
-new LoginPages(this, messages).addTo(routes);
-if (address.isPresent()) { List.of(new JoinPage(this), new AccountPage(this), new PeoplePage(this, commands, datasets)).forEach(page -> page.addTo(routes)); }
-};
-}
+    /** The check of all requests, and the pages of logins and people. */
+    public WebFeature pages(WebCommands commands, Datasets datasets, OutgoingMessages messages) {
+        return routes -> {
+            visitors.addTo(routes);
+            new LoginPages(this, messages).addTo(routes);
+            if (address.isPresent()) {
+                List.of(new JoinPage(this), new AccountPage(this), new PeoplePage(this, commands, datasets))
+                        .forEach(page -> page.addTo(routes));
+            }
+        };
+    }
 
-/** {@code /web}; {@code local} is where this machine sees the pages. */
-public BotCommand chatCommand(URI local) { return new WebLinkCommand(logins, address, local); }
+    /** {@code /web}; {@code local} is where this machine sees the pages. */
+    public BotCommand chatCommand(URI local) {
+        return new WebLinkCommand(logins, address, local);
+    }
 
-/** Executes the command {@code login}. */
-public OwnCommands.Handler handler() { return new LoginHandler(this); }
+    /** Executes the command {@code login}. */
+    public OwnCommands.Handler handler() {
+        return new LoginHandler(this);
+    }
 
-/** An account's link without its code. */
-Optional<String> linkStart() { return address.map(page -> page.resolve(AccountLinks.PATH).toString()); }
+    /** An account's link without its code. */
+    Optional<String> linkStart() {
+        return address.map(page -> page.resolve(AccountLinks.PATH).toString());
+    }
 
-/** Enters a change into the record of commands. */
-void note(Transaction transaction, String by, String verb, String arguments) { new CommandRecords(clock).done(transaction, "web-" + UUID.randomUUID(), by, verb, arguments); }
+    /** Enters a change into the record of commands. */
+    void note(Transaction transaction, String by, String verb, String arguments) {
+        new CommandRecords(clock).done(transaction, "web-" + UUID.randomUUID(), by, verb, arguments);
+    }
 
-static String field(Context context, String name) { return Objects.requireNonNullElse(context.formParam(name), ""); }
+    static String field(Context context, String name) {
+        return Objects.requireNonNullElse(context.formParam(name), "");
+    }
 }

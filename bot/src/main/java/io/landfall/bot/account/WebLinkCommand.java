@@ -1,22 +1,34 @@
 package io.landfall.bot.account;
 
-import java.util.Optional;
-import java.net.URI;
 import io.landfall.bot.command.BotCommand;
-import io.landfall.bot.outgoing.Content;
-import io.landfall.bot.text.HtmlText;
-import io.landfall.bot.database.Transaction;
 import io.landfall.bot.command.CommandCall;
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.person.Logins;
+import io.landfall.bot.text.HtmlText;
+import java.net.URI;
+import java.util.Optional;
+
 /** {@code /web}: a link that logs a person of the chat in to the page. */
 record WebLinkCommand(Logins logins, Optional<URI> address, URI local) implements BotCommand {
-@Override public String word() { return "web"; }
+    @Override
+    public String word() {
+        return "web";
+    }
 
-@Override public Content.Text answer(Transaction transaction, CommandCall asked) {
-HtmlText text = new HtmlText(asked.texts());
-if (address.isEmpty()) { return Content.Text.of(text.say("web.local", local.toString()).markup()); }
-if (asked.chatId() != asked.person().id()) { return Content.Text.of(text.say("account.private").markup()); }
-URI link = address.get().resolve("/login/" + logins.link(transaction, asked.person().id()).text());
-return Content.Text.of(text.say("web.link", Logins.LINK.toMinutes(), link.toString()).markup());
-}
+    @Override
+    public Content.Text answer(Transaction transaction, CommandCall asked) {
+        HtmlText text = new HtmlText(asked.texts());
+        if (address.isEmpty()) {
+            return Content.Text.of(text.say("web.local", local.toString()).markup());
+        }
+        if (asked.chatId() != asked.person().id()) {
+            return Content.Text.of(text.say("account.private").markup());
+        }
+        URI link = address.get()
+                .resolve("/login/"
+                        + logins.link(transaction, asked.person().id()).text());
+        return Content.Text.of(
+                text.say("web.link", Logins.LINK.toMinutes(), link.toString()).markup());
+    }
 }

@@ -1,8 +1,8 @@
 package io.landfall.bot.contact;
 
 import io.landfall.bot.database.Transaction;
-import io.landfall.contract.text.SecretCode;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.text.SecretCode;
 import io.landfall.contract.text.UntrustedText;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,6 +1,5 @@
 package io.landfall.bot.contracts;
 
-import io.landfall.bot.web.Visitors;
 import static io.landfall.bot.contracts.ShownContracts.dataset;
 
 import io.javalin.http.Context;
@@ -10,6 +9,7 @@ import io.landfall.bot.control.PausedDatasets;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.web.Pages;
+import io.landfall.bot.web.Visitors;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.command.Argument;
@@ -104,7 +104,10 @@ public final class DatasetPages implements WebFeature {
         List<String> waiting = database.inTransaction(paused::all).stream()
                 .map(PausedDatasets.Paused::dataset)
                 .toList();
-        Pages.show(context, "datasets", Map.of("proposed", proposed, "datasets", datasets.seenBy(Visitors.of(context)), "paused", waiting));
+        Pages.show(
+                context,
+                "datasets",
+                Map.of("proposed", proposed, "datasets", datasets.seenBy(Visitors.of(context)), "paused", waiting));
     }
 
     private void one(Context context) throws IOException {
@@ -120,7 +123,9 @@ public final class DatasetPages implements WebFeature {
                             "values",
                             new Attributes(proposed.get().document()),
                             "datasets",
-                            Visitors.of(context).seesAll() ? likeliestFirst(proposed.get().contract()) : List.of()));
+                            Visitors.of(context).seesAll()
+                                    ? likeliestFirst(proposed.get().contract())
+                                    : List.of()));
             return;
         }
         ContractSet now = store.current().orElseThrow(() -> new NotFoundResponse(dataset));

@@ -1,9 +1,9 @@
 package io.landfall.bot.dataset;
 
-import io.landfall.bot.person.Person;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.event.EventReaction;
+import io.landfall.bot.person.Person;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.Dataset;
@@ -57,9 +57,11 @@ public final class Datasets implements EventReaction {
     }
 
     /** The datasets that a person may know of. */
-public List<Dataset> seenBy(Person person) { return all().stream().filter(known -> person.sees(known.dataset())).toList(); }
+    public List<Dataset> seenBy(Person person) {
+        return all().stream().filter(known -> person.sees(known.dataset())).toList();
+    }
 
-/** What people call a dataset: its title, or its name if it has none; external text. */
+    /** What people call a dataset: its title, or its name if it has none; external text. */
     public String title(String dataset) {
         return all().stream()
                 .filter(known ->

@@ -1,9 +1,9 @@
 package io.landfall.bot.file;
 
-import io.landfall.bot.person.Person;
 import io.landfall.bot.control.OwnCommands;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.person.Person;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.event.EventData.Outcome;
@@ -59,7 +59,10 @@ public final class Attention implements OwnCommands.Handler {
     static long asking(Transaction transaction, Person person) {
         return transaction
                 .first(
-                        "select count(*) from landed_file where stage = 'ASKING' and dismissed_in is distinct from stage and (? or dataset = any(?))", row -> row.getLong(1), person.seesAll(), person.datasets().toArray(String[]::new))
+                        "select count(*) from landed_file where stage = 'ASKING' and dismissed_in is distinct from stage and (? or dataset = any(?))",
+                        row -> row.getLong(1),
+                        person.seesAll(),
+                        person.datasets().toArray(String[]::new))
                 .orElseThrow();
     }
 

@@ -1,11 +1,11 @@
 package io.landfall.bot.file;
 
-import io.landfall.bot.person.Person;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.person.Person;
 import io.landfall.bot.report.Reports;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.web.Pages;
@@ -102,13 +102,11 @@ public final class FilePages implements WebFeature {
         int from = from(context.queryParam("from"));
         String dataset = Optional.ofNullable(context.queryParam("dataset")).orElse("");
         Map<String, Map<FileGroup, Integer>> counts = database.inTransaction(files::counts);
-Person person = Visitors.of(context);
-counts.keySet().removeIf(name -> !person.sees(name));
-List<String> shown = !dataset.isEmpty() ? List.of(dataset) : person.seesAll() ? List.of() : person.datasets();
+        Person person = Visitors.of(context);
+        counts.keySet().removeIf(name -> !person.sees(name));
+        List<String> shown = !dataset.isEmpty() ? List.of(dataset) : person.seesAll() ? List.of() : person.datasets();
         List<FileView> page =
-                database
-                        .inTransaction(transaction -> files.newest(transaction, group, shown, from, PAGE + 1))
-                        .stream()
+                database.inTransaction(transaction -> files.newest(transaction, group, shown, from, PAGE + 1)).stream()
                         .map(state -> FileView.of(state, datasets))
                         .toList();
         Pages.show(
@@ -204,7 +202,8 @@ List<String> shown = !dataset.isEmpty() ? List.of(dataset) : person.seesAll() ? 
                         "generations",
                         generations,
                         "reports",
-                        database.inTransaction(transaction -> reports.standings(transaction, reports.of(transaction, file)))));
+                        database.inTransaction(
+                                transaction -> reports.standings(transaction, reports.of(transaction, file)))));
     }
 
     private String remark(FileState state, Texts texts) {

@@ -123,9 +123,13 @@ public final class FileStates {
     }
 
     private static String of(List<String> datasets) {
-        return " where stage <> 'WAIT_ENDED'" + among(datasets); }
+        return " where stage <> 'WAIT_ENDED'" + among(datasets);
+    }
 
-private static String among(List<String> datasets) { return datasets.isEmpty() ? "" : " and dataset in (" + String.join(", ", Collections.nCopies(datasets.size(), "?")) + ")";
+    private static String among(List<String> datasets) {
+        return datasets.isEmpty()
+                ? ""
+                : " and dataset in (" + String.join(", ", Collections.nCopies(datasets.size(), "?")) + ")";
     }
 
     /**
@@ -134,7 +138,11 @@ private static String among(List<String> datasets) { return datasets.isEmpty() ?
      * @param datasets of these files; empty for all
      */
     List<FileState> newest(Transaction transaction, FileGroup group, List<String> datasets, int from, int most) {
-return transaction.query("select body from landed_file where " + group.column() + among(datasets) + " order by seq desc offset ? rows fetch next ? rows only", FileStates::read, Stream.concat(datasets.stream(), Stream.of(from, most)).toArray());
+        return transaction.query(
+                "select body from landed_file where " + group.column() + among(datasets)
+                        + " order by seq desc offset ? rows fetch next ? rows only",
+                FileStates::read,
+                Stream.concat(datasets.stream(), Stream.of(from, most)).toArray());
     }
 
     /** How many files each group of each dataset has. */

@@ -92,13 +92,18 @@ public final class AnswerUpdates {
     }
 
     private void reactInTopic(Transaction transaction, String key, Incoming incoming) {
-Runnable answer = () -> react(transaction, key, incoming);
-if (incoming instanceof Incoming.TextMessage said && said.topic().isPresent()) { messages.inTopic(transaction, said.chatId(), said.topic().get(), answer); }
-else if (incoming instanceof Incoming.PressedButton pressed && pressed.topic().isPresent()) { messages.inTopic(transaction, pressed.chatId(), pressed.topic().get(), answer); }
-else { answer.run(); }
-}
+        Runnable answer = () -> react(transaction, key, incoming);
+        if (incoming instanceof Incoming.TextMessage said && said.topic().isPresent()) {
+            messages.inTopic(transaction, said.chatId(), said.topic().get(), answer);
+        } else if (incoming instanceof Incoming.PressedButton pressed
+                && pressed.topic().isPresent()) {
+            messages.inTopic(transaction, pressed.chatId(), pressed.topic().get(), answer);
+        } else {
+            answer.run();
+        }
+    }
 
-private void react(Transaction transaction, String key, Incoming incoming) {
+    private void react(Transaction transaction, String key, Incoming incoming) {
         if (senders.answer(transaction, key, incoming)) {
             return;
         }
@@ -109,8 +114,10 @@ private void react(Transaction transaction, String key, Incoming incoming) {
             entrance.author(transaction, key, said).ifPresent(person -> {
                 chats.open(transaction, said.chatId());
                 said.language().ifPresent(language -> messages.meet(transaction, said.chatId(), language));
-                said.topic().filter(topic -> said.text().strip().matches("/(start|messages)(@\\w+)?")).ifPresent(topic -> chats.notifyIn(transaction, said.chatId(), topic));
-handler.answerText(transaction, key, said, person);
+                said.topic()
+                        .filter(topic -> said.text().strip().matches("/(start|messages)(@\\w+)?"))
+                        .ifPresent(topic -> chats.notifyIn(transaction, said.chatId(), topic));
+                handler.answerText(transaction, key, said, person);
             });
         } else if (incoming instanceof Incoming.PressedButton pressed) {
             Optional<Person> person = entrance.known(transaction, pressed.userId());
@@ -126,8 +133,9 @@ handler.answerText(transaction, key, said, person);
                 return;
             }
             handler.answerButton(transaction, key, pressed, person.get());
-        } else if (incoming instanceof Incoming.Moved moved) { chats.move(transaction, moved.oldId(), moved.newId());
-} else if (incoming instanceof Incoming.Membership membership) {
+        } else if (incoming instanceof Incoming.Moved moved) {
+            chats.move(transaction, moved.oldId(), moved.newId());
+        } else if (incoming instanceof Incoming.Membership membership) {
             if (!membership.member()) {
                 chats.close(transaction, membership.chatId(), "the bot was blocked or removed there");
             } else if (entrance.known(transaction, membership.userId()).isPresent()) {

@@ -11,7 +11,7 @@ import java.util.Optional;
     @JsonSubTypes.Type(value = Incoming.PressedButton.class, name = "button"),
     @JsonSubTypes.Type(value = Incoming.Membership.class, name = "membership"),
     @JsonSubTypes.Type(value = Incoming.Moved.class, name = "moved"),
-@JsonSubTypes.Type(value = Incoming.Other.class, name = "other")
+    @JsonSubTypes.Type(value = Incoming.Other.class, name = "other")
 })
 public sealed interface Incoming {
     /** Telegram's number of the update. */
@@ -37,7 +37,8 @@ public sealed interface Incoming {
             Optional<OtherAuthor> otherAuthor,
             Optional<String> userName,
             Optional<String> language,
-            Optional<Document> document, Optional<Integer> topic)
+            Optional<Document> document,
+            Optional<Integer> topic)
             implements Incoming {
         /** Whether the sender wrote a command. The name of a file never is one. */
         public boolean looksLikeCommand() {
@@ -70,7 +71,14 @@ public sealed interface Incoming {
      * @param messageId the message above the button
      * @param action what the button carries; a client may send anything here
      */
-    record PressedButton(int updateId, String callbackId, long userId, long chatId, int messageId, String action, Optional<Integer> topic)
+    record PressedButton(
+            int updateId,
+            String callbackId,
+            long userId,
+            long chatId,
+            int messageId,
+            String action,
+            Optional<Integer> topic)
             implements Incoming {}
 
     /**
@@ -81,8 +89,8 @@ public sealed interface Incoming {
     record Membership(int updateId, int date, long userId, long chatId, boolean member) implements Incoming {}
 
     /** A group has become a supergroup, which has another id. */
-record Moved(int updateId, long oldId, long newId) implements Incoming {}
+    record Moved(int updateId, long oldId, long newId) implements Incoming {}
 
-/** Anything else: a picture, a sticker, an update that could not be read. */
+    /** Anything else: a picture, a sticker, an update that could not be read. */
     record Other(int updateId) implements Incoming {}
 }

@@ -18,7 +18,9 @@ final class UpdateReader {
     static Incoming read(Update update) {
         int updateId = update.getUpdateId();
         Message message = update.getMessage();
-if (message != null && message.getChat() != null && message.getMigrateToChatId() != null) { return new Incoming.Moved(updateId, message.getChatId(), message.getMigrateToChatId()); }
+        if (message != null && message.getChat() != null && message.getMigrateToChatId() != null) {
+            return new Incoming.Moved(updateId, message.getChatId(), message.getMigrateToChatId());
+        }
         Optional<Incoming.Document> document = message == null
                 ? Optional.empty()
                 : Optional.ofNullable(message.getDocument()).map(UpdateReader::document);
@@ -35,7 +37,9 @@ if (message != null && message.getChat() != null && message.getMigrateToChatId()
                     document.map(Incoming.Document::name).orElse(message.getText()),
                     foreign(message),
                     Optional.ofNullable(message.getFrom().getFirstName()),
-                    Optional.ofNullable(message.getFrom().getLanguageCode()), document, topic(message));
+                    Optional.ofNullable(message.getFrom().getLanguageCode()),
+                    document,
+                    topic(message));
         }
         CallbackQuery press = update.getCallbackQuery();
         if (press != null && press.getFrom() != null && press.getData() != null && press.getId() != null) {
@@ -75,7 +79,8 @@ if (message != null && message.getChat() != null && message.getMigrateToChatId()
                 press.getFrom().getId(),
                 press.getMessage().getChatId(),
                 press.getMessage().getMessageId(),
-                press.getData(), press.getMessage() instanceof Message message ? topic(message) : Optional.empty());
+                press.getData(),
+                press.getMessage() instanceof Message message ? topic(message) : Optional.empty());
     }
 
     private static Incoming membership(int updateId, ChatMemberUpdated member) {
@@ -89,9 +94,11 @@ if (message != null && message.getChat() != null && message.getMigrateToChatId()
                 inside);
     }
 
-/** Replies have a thread, too, which is no topic. */
-private static Optional<Integer> topic(Message message) {
-if (Boolean.TRUE.equals(message.getIsTopicMessage())) { return Optional.ofNullable(message.getMessageThreadId()); }
-return Boolean.TRUE.equals(message.getChat().getIsForum()) ? Optional.of(0) : Optional.empty();
-}
+    /** Replies have a thread, too, which is no topic. */
+    private static Optional<Integer> topic(Message message) {
+        if (Boolean.TRUE.equals(message.getIsTopicMessage())) {
+            return Optional.ofNullable(message.getMessageThreadId());
+        }
+        return Boolean.TRUE.equals(message.getChat().getIsForum()) ? Optional.of(0) : Optional.empty();
+    }
 }

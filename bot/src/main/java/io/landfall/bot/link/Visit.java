@@ -2,7 +2,6 @@ package io.landfall.bot.link;
 
 import io.javalin.http.Context;
 import io.landfall.bot.file.SenderFiles;
-import io.landfall.contract.text.SecretCode;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.web.Pages;
 import io.landfall.contract.command.Argument;
@@ -11,6 +10,7 @@ import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.sender.Sender;
+import io.landfall.contract.text.SecretCode;
 
 /** A request with a valid link. */
 record Visit(Context context, SecretCode code, DatasetContract contract, Sender sender, SenderFiles files) {

@@ -99,28 +99,55 @@ public final class Chats {
         }
     }
 
-/** The chats of the settings, by the ids that they have now. */
-private List<Long> subscribers(Transaction transaction) {
-return subscribers.stream().map(chat -> chat > 0 ? chat : transaction.first("select new_id from moved_chat where old_id = ?", row -> row.getLong(1), chat).orElse(chat)).distinct().toList();
-}
+    /** The chats of the settings, by the ids that they have now. */
+    private List<Long> subscribers(Transaction transaction) {
+        return subscribers.stream()
+                .map(chat -> chat > 0
+                        ? chat
+                        : transaction
+                                .first("select new_id from moved_chat where old_id = ?", row -> row.getLong(1), chat)
+                                .orElse(chat))
+                .distinct()
+                .toList();
+    }
 
-/** Sends the notifications of a forum to one of its topics from now on; 0 is the general one. */
-public void notifyIn(Transaction transaction, long chatId, int topic) {
-transaction.update("insert into chat_topic values (?, ?) on conflict (chat_id) do update set topic = excluded.topic", chatId, topic);
-}
+    /** Sends the notifications of a forum to one of its topics from now on; 0 is the general one. */
+    public void notifyIn(Transaction transaction, long chatId, int topic) {
+        transaction.update(
+                "insert into chat_topic values (?, ?) on conflict (chat_id) do update set topic = excluded.topic",
+                chatId,
+                topic);
+    }
 
-/** Follows a group that has become a supergroup. Its earlier messages can't be edited there, so a change sends them anew. */
-public void move(Transaction transaction, long oldId, long newId) {
-if (transaction.update("insert into moved_chat values (?, ?) on conflict do nothing", oldId, newId) > 0) { LOG.info("chat {} has become the supergroup {}", oldId, newId); }
-for (String table : List.of("subscription", "chat_language")) {
-transaction.update("update %s set chat_id = ? where chat_id = ? and not exists (select 1 from %<s where chat_id = ?)".formatted(table), newId, oldId, newId);
-transaction.update("delete from " + table + " where chat_id = ?", oldId);
-}
-for (String table : List.of("chat_command", "sent_file")) { transaction.update("update " + table + " set chat_id = ? where chat_id = ?", newId, oldId); }
-// The keys of notifications end with their chat.
-String renamed = "regexp_replace(m.%s, ':" + oldId + "$', ':" + newId + "')";
-String key = renamed.formatted("message_key");
-transaction.update("delete from outgoing_message m where chat_id = ? and " + key + " in (select message_key from outgoing_message where chat_id = ?)", oldId, newId);
-transaction.update("update outgoing_message m set chat_id = ?, message_id = null, message_key = " + key + ", reply_to = " + renamed.formatted("reply_to") + " where chat_id = ?", newId, oldId);
-}
+    /** Follows a group that has become a supergroup. Its earlier messages can't be edited there, so a change sends them anew. */
+    public void move(Transaction transaction, long oldId, long newId) {
+        if (transaction.update("insert into moved_chat values (?, ?) on conflict do nothing", oldId, newId) > 0) {
+            LOG.info("chat {} has become the supergroup {}", oldId, newId);
+        }
+        for (String table : List.of("subscription", "chat_language")) {
+            transaction.update(
+                    "update %s set chat_id = ? where chat_id = ? and not exists (select 1 from %<s where chat_id = ?)"
+                            .formatted(table),
+                    newId,
+                    oldId,
+                    newId);
+            transaction.update("delete from " + table + " where chat_id = ?", oldId);
+        }
+        for (String table : List.of("chat_command", "sent_file")) {
+            transaction.update("update " + table + " set chat_id = ? where chat_id = ?", newId, oldId);
+        }
+        // The keys of notifications end with their chat.
+        String renamed = "regexp_replace(m.%s, ':" + oldId + "$', ':" + newId + "')";
+        String key = renamed.formatted("message_key");
+        transaction.update(
+                "delete from outgoing_message m where chat_id = ? and " + key
+                        + " in (select message_key from outgoing_message where chat_id = ?)",
+                oldId,
+                newId);
+        transaction.update(
+                "update outgoing_message m set chat_id = ?, message_id = null, message_key = " + key + ", reply_to = "
+                        + renamed.formatted("reply_to") + " where chat_id = ?",
+                newId,
+                oldId);
+    }
 }

@@ -29,8 +29,8 @@ public sealed interface DeliveryResult {
     record ChatClosed(String problem) implements DeliveryResult {}
 
     /** The group has become a supergroup with this id. */
-record Moved(long chatId) implements DeliveryResult {}
+    record Moved(long chatId) implements DeliveryResult {}
 
-/** This message will never be taken. */
+    /** This message will never be taken. */
     record Refused(String problem) implements DeliveryResult {}
 }

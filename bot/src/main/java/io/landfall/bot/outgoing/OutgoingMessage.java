@@ -21,7 +21,10 @@ public record OutgoingMessage(
         Optional<String> replyTo,
         int version,
         Optional<Integer> messageId,
-        int attempts, Optional<Integer> topic) {
-/** Whether it has documents, which may take long. */
-public boolean isUpload() { return content instanceof Content.Report || content instanceof Content.Table; }
+        int attempts,
+        Optional<Integer> topic) {
+    /** Whether it has documents, which may take long. */
+    public boolean isUpload() {
+        return content instanceof Content.Report || content instanceof Content.Table;
+    }
 }

@@ -19,7 +19,9 @@ import java.util.Optional;
  */
 public final class OutgoingMessages {
     private static final String COLUMNS =
-            "select message_key, chat_id, content, reply_to, version, message_id, attempts," + " coalesce(topic, (select topic from outgoing_message where message_key = m.reply_to)," + " (select topic from chat_topic where chat_id = m.chat_id)) as topic from outgoing_message m ";
+            "select message_key, chat_id, content, reply_to, version, message_id, attempts,"
+                    + " coalesce(topic, (select topic from outgoing_message where message_key = m.reply_to),"
+                    + " (select topic from chat_topic where chat_id = m.chat_id)) as topic from outgoing_message m ";
 
     private final String language;
     private final Clock clock;
@@ -85,13 +87,15 @@ public final class OutgoingMessages {
     }
 
     /** Sends the messages that {@code answer} wants in a forum to one of its topics; 0 is the general one. */
-public void inTopic(Transaction transaction, long chatId, int topic, Runnable answer) {
-long last = transaction.first("select nextval(pg_get_serial_sequence('outgoing_message', 'seq'))", row -> row.getLong(1)).orElseThrow();
-answer.run();
-transaction.update("update outgoing_message set topic = ? where chat_id = ? and seq > ?", topic, chatId, last);
-}
+    public void inTopic(Transaction transaction, long chatId, int topic, Runnable answer) {
+        long last = transaction
+                .first("select nextval(pg_get_serial_sequence('outgoing_message', 'seq'))", row -> row.getLong(1))
+                .orElseThrow();
+        answer.run();
+        transaction.update("update outgoing_message set topic = ? where chat_id = ? and seq > ?", topic, chatId, last);
+    }
 
-/** Changes all texts that answer a message; documents stay as they are. */
+    /** Changes all texts that answer a message; documents stay as they are. */
     public void changeAnswers(Transaction transaction, String key, Content.Text content) {
         List<OutgoingMessage> answers = transaction.query(COLUMNS + "where reply_to = ?", OutgoingMessages::read, key);
         for (OutgoingMessage answer : answers) {
@@ -130,7 +134,8 @@ transaction.update("update outgoing_message set topic = ? where chat_id = ? and 
         return transaction.query(
                 COLUMNS + "where state = 'WAITING' and due_at <= ? and not exists (select 1 from outgoing_message r"
                         + " where r.message_key = m.reply_to and r.message_id is null and r.state = 'WAITING')"
-                        + (withUploads ? "" : " and content !~ '^.\"type\":\"(report|table)\"'") + " order by changed_at, seq fetch first ? rows only",
+                        + (withUploads ? "" : " and content !~ '^.\"type\":\"(report|table)\"'")
+                        + " order by changed_at, seq fetch first ? rows only",
                 OutgoingMessages::read,
                 clock.instant(),
                 most);
@@ -230,6 +235,7 @@ transaction.update("update outgoing_message set topic = ? where chat_id = ? and 
                 Transaction.text(row, "reply_to"),
                 row.getInt("version"),
                 messageId == 0 ? Optional.empty() : Optional.of(messageId),
-                row.getInt("attempts"), Optional.of(row.getInt("topic")).filter(topic -> topic != 0));
+                row.getInt("attempts"),
+                Optional.of(row.getInt("topic")).filter(topic -> topic != 0));
     }
 }

@@ -1,12 +1,11 @@
 package io.landfall.bot.outgoing;
 
-import io.landfall.bot.worker.Signal;
-import io.landfall.bot.worker.BackgroundWorker;
-import java.util.concurrent.atomic.AtomicInteger;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.DatabaseException;
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.worker.BackgroundWorker;
 import io.landfall.bot.worker.Backoff;
+import io.landfall.bot.worker.Signal;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,8 +39,8 @@ public final class SendMessages {
     private final Clock clock;
     private final ChatPace pace = new ChatPace();
     private final AtomicInteger failures = new AtomicInteger();
-private volatile Optional<OutgoingMessage> upload = Optional.empty();
-private Optional<Signal> uploader = Optional.empty();
+    private volatile Optional<OutgoingMessage> upload = Optional.empty();
+    private Optional<Signal> uploader = Optional.empty();
 
     /** Takes its parts. */
     public SendMessages(
@@ -59,22 +59,27 @@ private Optional<Signal> uploader = Optional.empty();
     }
 
     /**
- * Starts a worker that takes over documents, one at a time, so that texts pass a slow upload. Call it before the first round.
- *
- * @param done is raised after each upload
- */
-public BackgroundWorker startUploads(Signal done) {
-Signal wanted = new Signal();
-uploader = Optional.of(wanted);
-return BackgroundWorker.start("upload", wanted, () -> {
-if (upload.isPresent()) { deliver(upload.get()); upload = Optional.empty(); done.raise(); }
-return IDLE;
-});
-}
+     * Starts a worker that takes over documents, one at a time, so that texts pass a slow upload. Call it before the first round.
+     *
+     * @param done is raised after each upload
+     */
+    public BackgroundWorker startUploads(Signal done) {
+        Signal wanted = new Signal();
+        uploader = Optional.of(wanted);
+        return BackgroundWorker.start("upload", wanted, () -> {
+            if (upload.isPresent()) {
+                deliver(upload.get());
+                upload = Optional.empty();
+                done.raise();
+            }
+            return IDLE;
+        });
+    }
 
-/** Delivers what may be delivered now; returns how long there will be nothing to do. */
+    /** Delivers what may be delivered now; returns how long there will be nothing to do. */
     public Duration sendDue() throws InterruptedException {
-        List<OutgoingMessage> due = database.inTransaction(transaction -> messages.due(transaction, MOST_AT_ONCE, upload.isEmpty()));
+        List<OutgoingMessage> due =
+                database.inTransaction(transaction -> messages.due(transaction, MOST_AT_ONCE, upload.isEmpty()));
         Set<Long> heldBack = new HashSet<>();
         Instant earliest = clock.instant().plus(IDLE);
         boolean worked = false;
@@ -85,13 +90,21 @@ return IDLE;
                 earliest = allowed.isBefore(earliest) ? allowed : earliest;
                 continue;
             }
-            if (!isFree(message)) { pace.count(message.chatId(), clock.instant()); }
-if (message.isUpload() && uploader.isPresent()) { upload = Optional.of(message); uploader.get().raise(); return SHORTEST; }
-DeliveryResult delivery = deliver(message);
+            if (!isFree(message)) {
+                pace.count(message.chatId(), clock.instant());
+            }
+            if (message.isUpload() && uploader.isPresent()) {
+                upload = Optional.of(message);
+                uploader.get().raise();
+                return SHORTEST;
+            }
+            DeliveryResult delivery = deliver(message);
             if (delivery instanceof DeliveryResult.Unreachable) {
                 return Backoff.after(failures.get());
             }
-            if (delivery instanceof DeliveryResult.RateLimited || delivery instanceof DeliveryResult.ChatClosed || delivery instanceof DeliveryResult.Moved) {
+            if (delivery instanceof DeliveryResult.RateLimited
+                    || delivery instanceof DeliveryResult.ChatClosed
+                    || delivery instanceof DeliveryResult.Moved) {
                 heldBack.add(message.chatId());
             }
             worked = true;
@@ -142,8 +155,9 @@ DeliveryResult delivery = deliver(message);
                     rateLimited.pause().toSeconds());
             pace.pause(message.chatId(), now, rateLimited.pause());
             messages.postpone(transaction, message, now.plus(rateLimited.pause()), "rate limit");
-        } else if (delivery instanceof DeliveryResult.Moved moved) { chats.move(transaction, message.chatId(), moved.chatId());
-} else if (delivery instanceof DeliveryResult.ChatClosed closed) {
+        } else if (delivery instanceof DeliveryResult.Moved moved) {
+            chats.move(transaction, message.chatId(), moved.chatId());
+        } else if (delivery instanceof DeliveryResult.ChatClosed closed) {
             chats.close(transaction, message.chatId(), closed.problem());
             messages.dropChat(transaction, message.chatId(), closed.problem());
         } else if (delivery instanceof DeliveryResult.Postponed postponed && message.attempts() < MOST_TRIES) {

@@ -74,18 +74,14 @@ public final class CommandRecords implements EventReaction {
      * @param key names the update from Telegram that brought it
      * @param text what they wrote, or what the button carried; external text
      */
-    public void refuse(Transaction transaction, String key, long userId, String text) { refuse(transaction, key, "telegram:" + userId, text); }
+    public void refuse(Transaction transaction, String key, long userId, String text) {
+        refuse(transaction, key, "telegram:" + userId, text);
+    }
 
-/** The same for a request from anywhere; {@code by} is as in {@link Recorded}. */
-public void refuse(Transaction transaction, String key, String by, String text) {
+    /** The same for a request from anywhere; {@code by} is as in {@link Recorded}. */
+    public void refuse(Transaction transaction, String key, String by, String text) {
         String verb = UntrustedText.line(text, LONGEST_NAME);
-        note(
-                transaction,
-                "refused-" + key, by,
-                verb,
-                "",
-                "REFUSED",
-                Message.of("command.not-permitted"));
+        note(transaction, "refused-" + key, by, verb, "", "REFUSED", Message.of("command.not-permitted"));
     }
 
     /**

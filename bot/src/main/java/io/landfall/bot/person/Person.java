@@ -13,12 +13,12 @@ import java.util.Optional;
  */
 public record Person(long id, String name, Role role, List<String> datasets) {
     /** A visitor of the page who is not logged in. */
-public static final Person ANONYMOUS = new Person(0, "", Role.VIEWER, List.of());
+    public static final Person ANONYMOUS = new Person(0, "", Role.VIEWER, List.of());
 
-/** The start of the sequence {@code account_id}. Telegram's numbers have at most 52 bits. */
-private static final long FIRST_ACCOUNT = 100_000_000_000_000_000L;
+    /** The start of the sequence {@code account_id}. Telegram's numbers have at most 52 bits. */
+    private static final long FIRST_ACCOUNT = 100_000_000_000_000_000L;
 
-/** Copies the list. */
+    /** Copies the list. */
     public Person {
         datasets = List.copyOf(datasets);
     }
@@ -42,9 +42,13 @@ private static final long FIRST_ACCOUNT = 100_000_000_000_000_000L;
         return role.compareTo(needed) >= 0 && dataset.map(this::sees).orElse(true);
     }
 
-/** Whether the person logs in with a password, and so has no chat. */
-public boolean hasPassword() { return id >= FIRST_ACCOUNT; }
+    /** Whether the person logs in with a password, and so has no chat. */
+    public boolean hasPassword() {
+        return id >= FIRST_ACCOUNT;
+    }
 
-/** Who did something on the page, for the record of commands. */
-public String onThePage() { return id == 0 ? "web" : "web:" + (hasPassword() ? name : Long.toString(id)); }
+    /** Who did something on the page, for the record of commands. */
+    public String onThePage() {
+        return id == 0 ? "web" : "web:" + (hasPassword() ? name : Long.toString(id));
+    }
 }

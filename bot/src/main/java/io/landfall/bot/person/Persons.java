@@ -1,8 +1,8 @@
 package io.landfall.bot.person;
 
-import io.landfall.contract.text.SecretCode;
 import io.landfall.bot.database.Transaction;
 import io.landfall.contract.command.Role;
+import io.landfall.contract.text.SecretCode;
 import io.landfall.contract.text.UntrustedText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -42,9 +42,14 @@ public final class Persons {
     }
 
     /** Those who are admins by the settings. */
-public List<Person> bySettings() { return firstAdmins.stream().sorted().map(id -> new Person(id, "", Role.ADMIN, List.of())).toList(); }
+    public List<Person> bySettings() {
+        return firstAdmins.stream()
+                .sorted()
+                .map(id -> new Person(id, "", Role.ADMIN, List.of()))
+                .toList();
+    }
 
-/** All who were let in, by name. */
+    /** All who were let in, by name. */
     public List<Person> letIn(Transaction transaction) {
         return transaction.query(
                 "select user_id, name, role, datasets from person order by name, user_id", Persons::read);
@@ -73,13 +78,15 @@ public List<Person> bySettings() { return firstAdmins.stream().sorted().map(id -
 
     /** Lets someone out, who gets no more messages then; false if the person was not let in. */
     public boolean remove(Transaction transaction, long id) {
-for (String table : List.of("web_login", "account", "account_link")) { transaction.update("delete from " + table + " where user_id = ?", id); }
-return revoke(transaction, id);
-}
+        for (String table : List.of("web_login", "account", "account_link")) {
+            transaction.update("delete from " + table + " where user_id = ?", id);
+        }
+        return revoke(transaction, id);
+    }
 
-/** Ends what a person has by the present role, such as the links that an admin gave out. */
-private static boolean revoke(Transaction transaction, long id) {
-transaction.update("delete from account_link where made_by = ?", id);
+    /** Ends what a person has by the present role, such as the links that an admin gave out. */
+    private static boolean revoke(Transaction transaction, long id) {
+        transaction.update("delete from account_link where made_by = ?", id);
         transaction.update("delete from subscription where chat_id = ?", id);
         return transaction.update("delete from person where user_id = ?", id) > 0;
     }
@@ -133,7 +140,7 @@ transaction.update("delete from account_link where made_by = ?", id);
     }
 
     /** Reads the column {@code datasets}. */
-public static List<String> datasets(ResultSet row) throws SQLException {
+    public static List<String> datasets(ResultSet row) throws SQLException {
         String names = row.getString("datasets");
         return names.isEmpty() ? List.of() : List.of(names.split(","));
     }

@@ -1,15 +1,14 @@
 package io.landfall.bot.report;
 
-import io.landfall.contract.event.EventData.ReportReady;
-import java.util.Optional;
-import io.landfall.contract.json.Json;
-import io.landfall.bot.report.figure.WorkbookFigures;
-import io.landfall.contract.layout.FileRef;
-import io.landfall.bot.report.figure.Figures;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.bot.outgoing.Content;
+import io.landfall.bot.report.figure.Figures;
+import io.landfall.bot.report.figure.WorkbookFigures;
 import io.landfall.bot.telegram.DocumentSource;
 import io.landfall.bot.telegram.UndeliverableException;
+import io.landfall.contract.event.EventData.ReportReady;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /**
  * Reads documents from the outbox. The path is what an event said, so it counts only if it leads, links followed, to a
@@ -47,21 +47,31 @@ public final class OutboxDocuments implements DocumentSource {
     }
 
     /** The record beside the documents of a report. */
-JsonNode record(ReportReady report) throws IOException, UndeliverableException {
-String ending = report.file().map(file -> file.key() + (report.commandId().isPresent() ? "-r" + report.revision() : "")).orElse(FileRef.idOf(report.dataset(), report.reportId()).substring(0, 12));
-return Json.mapper().readTree(Files.readAllBytes(locate("%1$s/%1$s_%2$s_%3$s_%4$s.json".formatted(report.dataset(), report.from(), report.to(), ending))));
-}
+    JsonNode record(ReportReady report) throws IOException, UndeliverableException {
+        String ending = report.file()
+                .map(file -> file.key() + (report.commandId().isPresent() ? "-r" + report.revision() : ""))
+                .orElse(FileRef.idOf(report.dataset(), report.reportId()).substring(0, 12));
+        return Json.mapper()
+                .readTree(Files.readAllBytes(locate("%1$s/%1$s_%2$s_%3$s_%4$s.json"
+                        .formatted(report.dataset(), report.from(), report.to(), ending))));
+    }
 
-/** The figures of a report; empty if its workbook is gone or was edited. */
-Optional<Figures> figures(ReportReady report) {
-return report.documents().stream().filter(document -> document.kind().equals("xlsx")).findFirst().flatMap(workbook -> {
-try { return Optional.of(WorkbookFigures.read(read(new Content.Document("", workbook.path(), workbook.bytes(), workbook.sha256())))); }
-catch (IOException | UndeliverableException e) { return Optional.empty(); // the page says that it can't compare
-}
-});
-}
+    /** The figures of a report; empty if its workbook is gone or was edited. */
+    Optional<Figures> figures(ReportReady report) {
+        return report.documents().stream()
+                .filter(document -> document.kind().equals("xlsx"))
+                .findFirst()
+                .flatMap(workbook -> {
+                    try {
+                        return Optional.of(WorkbookFigures.read(
+                                read(new Content.Document("", workbook.path(), workbook.bytes(), workbook.sha256()))));
+                    } catch (IOException | UndeliverableException e) {
+                        return Optional.empty(); // the page says that it can't compare
+                    }
+                });
+    }
 
-/** A document of the outbox by its path there. */
+    /** A document of the outbox by its path there. */
     Path locate(String announced) throws IOException, UndeliverableException {
         Path root = outbox.toRealPath();
         Path file;

@@ -1,71 +1,105 @@
 package io.landfall.bot.report;
 
-import java.io.IOException;
-import java.time.Clock;
-import org.slf4j.Logger;
-import io.landfall.bot.web.PageChanges;
-import java.util.Map;
-import io.landfall.bot.telegram.UndeliverableException;
-import java.time.Duration;
-import java.util.HashMap;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import io.landfall.contract.event.EventData.ReportReady;
-import java.util.Optional;
-import io.landfall.contract.json.Json;
-import org.slf4j.LoggerFactory;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.report.figure.Figures;
+import io.landfall.bot.telegram.UndeliverableException;
+import io.landfall.bot.web.PageChanges;
+import io.landfall.contract.event.EventData.ReportReady;
+import io.landfall.contract.json.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Copies from the outbox what reports were made of, in the background, since a mount can hang. It also keeps the figures of the
  * newest reports of several files: a withdrawal removes their documents, and people want to know what it changed.
  */
 public final class ReadReports {
-private static final Logger LOG = LoggerFactory.getLogger(ReadReports.class);
-private static final Duration INTERVAL = Duration.ofSeconds(5);
-private static final Duration MAX_RETRY_PAUSE = Duration.ofHours(1);
-private static final int MAX_UNREAD = 1_000;
-private static final int MAX_AT_ONCE = 50;
-private static final int MAX_WITH_FIGURES = 100;
+    private static final Logger LOG = LoggerFactory.getLogger(ReadReports.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final Duration MAX_RETRY_PAUSE = Duration.ofHours(1);
+    private static final int MAX_UNREAD = 1_000;
+    private static final int MAX_AT_ONCE = 50;
+    private static final int MAX_WITH_FIGURES = 100;
 
-private final Database database;
-private final Reports reports;
-private final OutboxDocuments outbox;
-private final Duration eraseAfter;
-private final PageChanges pages;
-private final Clock clock;
-private final Map<String, Instant> nextTry = new HashMap<>();
+    private final Database database;
+    private final Reports reports;
+    private final OutboxDocuments outbox;
+    private final Duration eraseAfter;
+    private final PageChanges pages;
+    private final Clock clock;
+    private final Map<String, Instant> nextTry = new HashMap<>();
 
-/** Figures that may come from a withdrawn file are erased {@code eraseAfter} its withdrawal, like its copies. */
-public ReadReports(Database database, Reports reports, OutboxDocuments outbox, Duration eraseAfter, PageChanges pages, Clock clock) {
-this.database = database; this.reports = reports; this.outbox = outbox; this.eraseAfter = eraseAfter; this.pages = pages; this.clock = clock; }
+    /** Figures that may come from a withdrawn file are erased {@code eraseAfter} its withdrawal, like its copies. */
+    public ReadReports(
+            Database database,
+            Reports reports,
+            OutboxDocuments outbox,
+            Duration eraseAfter,
+            PageChanges pages,
+            Clock clock) {
+        this.database = database;
+        this.reports = reports;
+        this.outbox = outbox;
+        this.eraseAfter = eraseAfter;
+        this.pages = pages;
+        this.clock = clock;
+    }
 
-/** Returns when to do it again. */
-public Duration readNew() {
-Instant now = clock.instant();
-nextTry.values().removeIf(now::isAfter);
-database.inTransaction(transaction -> transaction.query("select report_id from report where basis is null order by made_at desc limit ?", row -> row.getString(1), MAX_UNREAD).stream()
-.filter(id -> !nextTry.containsKey(id)).limit(MAX_AT_ONCE).flatMap(id -> reports.find(transaction, id).stream()).toList()).forEach(this::read);
-database.change(transaction -> transaction.update("update report set figures = null where figures is not null and (withdrawal_at <= ? or report_id in"
-+ " (select report_id from report where figures is not null order by made_at desc offset ?))", now.minus(eraseAfter), MAX_WITH_FIGURES));
-return INTERVAL;
-}
+    /** Returns when to do it again. */
+    public Duration readNew() {
+        Instant now = clock.instant();
+        nextTry.values().removeIf(now::isAfter);
+        database.inTransaction(transaction -> transaction
+                        .query(
+                                "select report_id from report where basis is null order by made_at desc limit ?",
+                                row -> row.getString(1),
+                                MAX_UNREAD)
+                        .stream()
+                        .filter(id -> !nextTry.containsKey(id))
+                        .limit(MAX_AT_ONCE)
+                        .flatMap(id -> reports.find(transaction, id).stream())
+                        .toList())
+                .forEach(this::read);
+        database.change(transaction -> transaction.update(
+                "update report set figures = null where figures is not null and (withdrawal_at <= ? or report_id in"
+                        + " (select report_id from report where figures is not null order by made_at desc offset ?))",
+                now.minus(eraseAfter),
+                MAX_WITH_FIGURES));
+        return INTERVAL;
+    }
 
-private void read(Reports.Made made) {
-ReportReady report = made.report();
-try {
-Optional<ReportBasis> basis = ReportBasis.of(outbox.record(report));
-Optional<Figures> figures = report.file().isEmpty() ? outbox.figures(report) : Optional.empty();
-database.change(transaction -> transaction.update("update report set basis = ?, time_column = ?, figures = ? where report_id = ?",
-basis.map(ReadReports::json).orElse(""), basis.map(ReportBasis::timeColumn).filter(column -> !column.isEmpty() && report.file().isEmpty()), figures.map(ReadReports::json), report.reportId()));
-pages.touch();
-} catch (IOException | UndeliverableException e) {
-// Another host may not see a new record yet. The older the report, the less likely its record is to appear.
-LOG.debug("the record of report {} can't be read now: {}", report.reportId(), e.toString());
-Duration age = Duration.between(made.at(), clock.instant());
-nextTry.put(report.reportId(), clock.instant().plus(age.compareTo(MAX_RETRY_PAUSE) < 0 ? age : MAX_RETRY_PAUSE));
-}
-}
+    private void read(Reports.Made made) {
+        ReportReady report = made.report();
+        try {
+            Optional<ReportBasis> basis = ReportBasis.of(outbox.record(report));
+            Optional<Figures> figures = report.file().isEmpty() ? outbox.figures(report) : Optional.empty();
+            database.change(transaction -> transaction.update(
+                    "update report set basis = ?, time_column = ?, figures = ? where report_id = ?",
+                    basis.map(ReadReports::json).orElse(""),
+                    basis.map(ReportBasis::timeColumn)
+                            .filter(column -> !column.isEmpty() && report.file().isEmpty()),
+                    figures.map(ReadReports::json),
+                    report.reportId()));
+            pages.touch();
+        } catch (IOException | UndeliverableException e) {
+            // Another host may not see a new record yet. The older the report, the less likely its record is to appear.
+            LOG.debug("the record of report {} can't be read now: {}", report.reportId(), e.toString());
+            Duration age = Duration.between(made.at(), clock.instant());
+            nextTry.put(
+                    report.reportId(),
+                    clock.instant().plus(age.compareTo(MAX_RETRY_PAUSE) < 0 ? age : MAX_RETRY_PAUSE));
+        }
+    }
 
-private static String json(Object value) { return new String(Json.bytes(value), StandardCharsets.UTF_8); }
+    private static String json(Object value) {
+        return new String(Json.bytes(value), StandardCharsets.UTF_8);
+    }
 }

@@ -1,12 +1,13 @@
 package io.landfall.bot.report;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.LocalDate;
-import java.util.Set;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.stream.Collectors;
+
 /**
  * What a report was made of.
  *
@@ -16,18 +17,29 @@ import java.util.stream.Collectors;
  * @param unused ids of the files that it has read and that had no rows within its days
  */
 record ReportBasis(Set<String> keys, String timeColumn, Optional<LocalDate> firstDay, Set<String> unused) {
-/** Reads the record beside a report's documents. Records of 1.0 name no unused files, and those of 0.1 no files at all. */
-static Optional<ReportBasis> of(JsonNode record) {
-if (!record.has("madeFrom")) { return Optional.empty(); }
-Set<String> unused = new TreeSet<>();
-record.at("/coverage/unusedFiles").forEach(id -> unused.add(id.asText()));
-return Optional.of(new ReportBasis(new TreeSet<>(record.at("/madeFrom/files").findValuesAsText("key")), record.at("/coverage/timeColumn").asText(), Optional.ofNullable(record.at("/coverage/firstDay").textValue()).map(LocalDate::parse), unused));
-}
+    /** Reads the record beside a report's documents. Records of 1.0 name no unused files, and those of 0.1 no files at all. */
+    static Optional<ReportBasis> of(JsonNode record) {
+        if (!record.has("madeFrom")) {
+            return Optional.empty();
+        }
+        Set<String> unused = new TreeSet<>();
+        record.at("/coverage/unusedFiles").forEach(id -> unused.add(id.asText()));
+        return Optional.of(new ReportBasis(
+                new TreeSet<>(record.at("/madeFrom/files").findValuesAsText("key")),
+                record.at("/coverage/timeColumn").asText(),
+                Optional.ofNullable(record.at("/coverage/firstDay").textValue()).map(LocalDate::parse),
+                unused));
+    }
 
-/** The newest generation that it has read of each file, by the file's id. */
-Map<String, Integer> generations() {
-return keys.stream().filter(key -> key.matches("\\w+-g\\d{1,9}")).collect(Collectors.toMap(key -> key.substring(0, key.indexOf('-')), ReportBasis::generation, Math::max));
-}
+    /** The newest generation that it has read of each file, by the file's id. */
+    Map<String, Integer> generations() {
+        return keys.stream()
+                .filter(key -> key.matches("\\w+-g\\d{1,9}"))
+                .collect(Collectors.toMap(
+                        key -> key.substring(0, key.indexOf('-')), ReportBasis::generation, Math::max));
+    }
 
-static int generation(String key) { return Integer.parseInt(key.substring(key.lastIndexOf('g') + 1)); }
+    static int generation(String key) {
+        return Integer.parseInt(key.substring(key.lastIndexOf('g') + 1));
+    }
 }

@@ -1,6 +1,5 @@
 package io.landfall.bot.report;
 
-import io.landfall.bot.web.Visitors;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
@@ -9,6 +8,7 @@ import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.telegram.UndeliverableException;
 import io.landfall.bot.web.Download;
 import io.landfall.bot.web.Pages;
+import io.landfall.bot.web.Visitors;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.command.Request;
@@ -51,13 +51,26 @@ public final class ReportPages implements WebFeature {
         routes.post("/reports", this::request);
         new FieldPages(database, reports, commands).addTo(routes);
         new StandingPages(database, reports, outbox, commands).addTo(routes);
-routes.get("/reports/{id}/{kind}", this::document);
+        routes.get("/reports/{id}/{kind}", this::document);
     }
 
     private void list(Context context) {
-        int from = Optional.ofNullable(context.queryParam("from")).filter(number -> number.matches("\\d{1,8}")).map(Integer::parseInt).orElse(0);
-List<Standing> newest = database.inTransaction(transaction -> reports.standings(transaction, reports.newest(transaction, Visitors.of(context), from, MAX_LISTED + 1)));
-Pages.show(context, "reports", Map.of("reports", newest.stream().limit(MAX_LISTED).toList(), "next", newest.size() > MAX_LISTED ? from + MAX_LISTED : 0, "datasets", datasets.seenBy(Visitors.of(context))));
+        int from = Optional.ofNullable(context.queryParam("from"))
+                .filter(number -> number.matches("\\d{1,8}"))
+                .map(Integer::parseInt)
+                .orElse(0);
+        List<Standing> newest = database.inTransaction(transaction -> reports.standings(
+                transaction, reports.newest(transaction, Visitors.of(context), from, MAX_LISTED + 1)));
+        Pages.show(
+                context,
+                "reports",
+                Map.of(
+                        "reports",
+                        newest.stream().limit(MAX_LISTED).toList(),
+                        "next",
+                        newest.size() > MAX_LISTED ? from + MAX_LISTED : 0,
+                        "datasets",
+                        datasets.seenBy(Visitors.of(context))));
     }
 
     private void request(Context context) throws IOException, InterruptedException {

@@ -1,7 +1,5 @@
 package io.landfall.bot.status;
 
-import java.util.HashMap;
-import io.landfall.contract.settings.WebAccess;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import io.javalin.router.JavalinDefaultRoutingApi;
@@ -22,9 +20,11 @@ import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.command.Role;
+import io.landfall.contract.settings.WebAccess;
 import java.net.URI;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class SystemPage implements WebFeature {
     private final Database database;
     private final Clock clock;
     private final Map<String, URI> tools;
-private final WebAccess web;
+    private final WebAccess web;
     private final FileStates files = new FileStates();
     private final Mounts mounts = new Mounts();
     private final Services services = new Services();
@@ -56,7 +56,8 @@ private final WebAccess web;
     public SystemPage(
             Database database,
             Clock clock,
-            Map<String, URI> tools, WebAccess web,
+            Map<String, URI> tools,
+            WebAccess web,
             OutgoingMessages messages,
             Mails mails,
             WebCommands access) {
@@ -67,7 +68,7 @@ private final WebAccess web;
         this.tools = Map.copyOf(tools);
         this.commands = new CommandRecords(clock);
         this.access = access;
-this.web = web;
+        this.web = web;
     }
 
     @Override
@@ -86,8 +87,7 @@ this.web = web;
             if (!mails.change(transaction, address, change.equals("add"))) {
                 return false;
             }
-            commands.done(
-                    transaction, "web-" + UUID.randomUUID(), person.onThePage(), "mail", change + " " + address);
+            commands.done(transaction, "web-" + UUID.randomUUID(), person.onThePage(), "mail", change + " " + address);
             return true;
         });
         context.status(isDone ? HttpStatus.OK : HttpStatus.BAD_REQUEST)
@@ -108,25 +108,25 @@ this.web = web;
     private void show(Context context) {
         access.permit(context, Role.ADMIN, "system");
         Map<String, Object> values = new HashMap<>(Map.of("tools", tools, "unsafe", web.warning()));
-database.change(transaction -> values.putAll(Map.of(
-                        "services",
-                        services.troubled(transaction),
-                        "inbox",
-                        mounts.current(transaction),
-                        "today",
-                        files.finishedSince(transaction, clock.instant().truncatedTo(ChronoUnit.DAYS)),
-                        "parts",
-                        lastSeen.all(transaction),
-                        "waiting",
-                        waiting(transaction),
-                        "unsent",
-                        MailFailures.open(transaction),
-                        "addresses",
-                        mails.areOn() ? Optional.of(mails.added(transaction)) : Optional.empty(),
-                        "deployments",
-                        deployments.newest(transaction, MOST),
-                        "commands",
-                        commands.newest(transaction, MOST))));
-Pages.show(context, "system", values);
+        database.change(transaction -> values.putAll(Map.of(
+                "services",
+                services.troubled(transaction),
+                "inbox",
+                mounts.current(transaction),
+                "today",
+                files.finishedSince(transaction, clock.instant().truncatedTo(ChronoUnit.DAYS)),
+                "parts",
+                lastSeen.all(transaction),
+                "waiting",
+                waiting(transaction),
+                "unsent",
+                MailFailures.open(transaction),
+                "addresses",
+                mails.areOn() ? Optional.of(mails.added(transaction)) : Optional.empty(),
+                "deployments",
+                deployments.newest(transaction, MOST),
+                "commands",
+                commands.newest(transaction, MOST))));
+        Pages.show(context, "system", values);
     }
 }

@@ -3,7 +3,6 @@ package io.landfall.bot.telegram;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.bot.worker.Backoff;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +40,7 @@ public final class PollUpdates implements AutoCloseable {
      */
     public PollUpdates(String token, TelegramServer server, Consumer<List<Update>> consumer) {
         this.http = server.client(LONGEST_POLL.plusSeconds(15));
-this.client = new OkHttpTelegramClient(http, token, server.url());
+        this.client = new OkHttpTelegramClient(http, token, server.url());
         this.consumer = consumer;
     }
 

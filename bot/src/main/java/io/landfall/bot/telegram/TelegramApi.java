@@ -1,6 +1,5 @@
 package io.landfall.bot.telegram;
 
-import java.util.concurrent.ConcurrentHashMap;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.DeliveryResult;
@@ -17,12 +16,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 import org.telegram.telegrambots.client.okhttp.OkHttpTelegramClient;
-import org.telegram.telegrambots.meta.TelegramUrl;
 import org.telegram.telegrambots.meta.api.methods.AnswerCallbackQuery;
 import org.telegram.telegrambots.meta.api.methods.GetFile;
 import org.telegram.telegrambots.meta.api.methods.GetMe;
@@ -63,9 +62,9 @@ public final class TelegramApi implements Messenger, FileSource, AutoCloseable {
     private final OkHttpTelegramClient client;
     private final DocumentSource documents;
     private final LedgerFiles tables;
-private final TelegramServer server;
-private final String token;
-private final Map<String, Integer> failedUploads = new ConcurrentHashMap<>();
+    private final TelegramServer server;
+    private final String token;
+    private final Map<String, Integer> failedUploads = new ConcurrentHashMap<>();
 
     /** The library asks api.telegram.org for files, whatever its settings say. */
     private final URI files;
@@ -73,15 +72,13 @@ private final Map<String, Integer> failedUploads = new ConcurrentHashMap<>();
     /** Opens no connection yet. */
     public TelegramApi(String token, TelegramServer server, DocumentSource documents, LedgerFiles tables) {
         this.http = server.client(ANSWER);
-this.server = server;
-this.token = token;
+        this.server = server;
+        this.token = token;
         this.client = new OkHttpTelegramClient(http, token, server.url());
         this.documents = documents;
         this.tables = tables;
         this.files = server.address().resolve("/file/bot" + token + "/");
     }
-
-    
 
     /** Asks who the token belongs to. */
     public BotIdentity identity() throws TokenRefusedException, UnreachableException {
@@ -129,7 +126,9 @@ this.token = token;
     public InputStream open(String fileId) throws IOException, UndeliverableException {
         try {
             String path = client.execute(new GetFile(fileId)).getFilePath();
-if (path.startsWith("/")) { return server.openLocal(path, token); }
+            if (path.startsWith("/")) {
+                return server.openLocal(path, token);
+            }
             Response answer = http.newCall(new Request.Builder()
                             .url(files.resolve(path).toString())
                             .build())
@@ -149,31 +148,44 @@ if (path.startsWith("/")) { return server.openLocal(path, token); }
 
     @Override
     public DeliveryResult deliver(OutgoingMessage message, Optional<Integer> replyTo) {
-Place place = new Place(message.chatId(), message.topic().orElse(null), reply(replyTo));
-DeliveryResult result = attempt(message, place);
-if (message.topic().isPresent() && result instanceof DeliveryResult.Refused refused && refused.problem().matches("(?i).*(thread not found|topic_closed|topic_deleted).*")) {
-result = attempt(message, new Place(message.chatId(), null, null));
-}
-if (message.isUpload() && result instanceof DeliveryResult.Unreachable failure) { return answers() ? failedUpload(message, failure.problem()) : failure; }
-failedUploads.remove(message.key());
-return result;
-}
+        Place place = new Place(message.chatId(), message.topic().orElse(null), reply(replyTo));
+        DeliveryResult result = attempt(message, place);
+        if (message.topic().isPresent()
+                && result instanceof DeliveryResult.Refused refused
+                && refused.problem().matches("(?i).*(thread not found|topic_closed|topic_deleted).*")) {
+            result = attempt(message, new Place(message.chatId(), null, null));
+        }
+        if (message.isUpload() && result instanceof DeliveryResult.Unreachable failure) {
+            return answers() ? failedUpload(message, failure.problem()) : failure;
+        }
+        failedUploads.remove(message.key());
+        return result;
+    }
 
-/** Where a new message goes. */
-private record Place(long chatId, @Nullable Integer topic, @Nullable ReplyParameters reply) {}
+    /** Where a new message goes. */
+    private record Place(
+            long chatId, @Nullable Integer topic, @Nullable ReplyParameters reply) {}
 
-private boolean answers() {
-try { identity(); return true; } catch (TokenRefusedException | UnreachableException e) { return false; }
-}
+    private boolean answers() {
+        try {
+            identity();
+            return true;
+        } catch (TokenRefusedException | UnreachableException e) {
+            return false;
+        }
+    }
 
-/** Telegram answers, so the document is the trouble. It may have arrived, and is not sent for ever. */
-private DeliveryResult failedUpload(OutgoingMessage message, String problem) {
-failedUploads.merge(message.key(), 1, Integer::sum);
-return failedUploads.remove(message.key(), MAX_UPLOADS) ? new DeliveryResult.Refused(problem) : new DeliveryResult.Postponed(problem);
-}
+    /** Telegram answers, so the document is the trouble. It may have arrived, and is not sent for ever. */
+    private DeliveryResult failedUpload(OutgoingMessage message, String problem) {
+        failedUploads.merge(message.key(), 1, Integer::sum);
+        return failedUploads.remove(message.key(), MAX_UPLOADS)
+                ? new DeliveryResult.Refused(problem)
+                : new DeliveryResult.Postponed(problem);
+    }
 
-private DeliveryResult attempt(OutgoingMessage message, Place place) {
-try { return new DeliveryResult.Done(execute(message, place));
+    private DeliveryResult attempt(OutgoingMessage message, Place place) {
+        try {
+            return new DeliveryResult.Done(execute(message, place));
         } catch (UndeliverableException e) {
             return new DeliveryResult.Refused(String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -187,7 +199,7 @@ try { return new DeliveryResult.Done(execute(message, place));
     public void close() {
         http.dispatcher().executorService().shutdown();
         http.dispatcher().cancelAll();
-http.connectionPool().evictAll();
+        http.connectionPool().evictAll();
     }
 
     private int execute(OutgoingMessage message, Place place)
@@ -216,7 +228,8 @@ http.connectionPool().evictAll();
 
     private int send(Place place, Content.Text text) throws TelegramApiException {
         return client.execute(SendMessage.builder()
-                        .chatId(place.chatId()).messageThreadId(place.topic())
+                        .chatId(place.chatId())
+                        .messageThreadId(place.topic())
                         .text(text.html())
                         .parseMode(ParseMode.HTML)
                         .replyMarkup(keyboard(text))
@@ -253,7 +266,8 @@ http.connectionPool().evictAll();
         last.setCaption(report.caption());
         last.setParseMode(ParseMode.HTML);
         return client.execute(SendMediaGroup.builder()
-                        .chatId(place.chatId()).messageThreadId(place.topic())
+                        .chatId(place.chatId())
+                        .messageThreadId(place.topic())
                         .medias(album)
                         .replyParameters(place.reply())
                         .build())
@@ -261,10 +275,10 @@ http.connectionPool().evictAll();
                 .getMessageId();
     }
 
-    private int send(Place place, InputFile file, String caption)
-            throws TelegramApiException {
+    private int send(Place place, InputFile file, String caption) throws TelegramApiException {
         return client.execute(SendDocument.builder()
-                        .chatId(place.chatId()).messageThreadId(place.topic())
+                        .chatId(place.chatId())
+                        .messageThreadId(place.topic())
                         .document(file)
                         .caption(caption)
                         .parseMode(ParseMode.HTML)
@@ -304,8 +318,12 @@ http.connectionPool().evictAll();
         int code = code(e);
         String problem = problem(e);
         String lower = problem.toLowerCase(Locale.ROOT);
-        if (e instanceof TelegramApiRequestException request && request.getParameters() != null && request.getParameters().getMigrateToChatId() != null) { return new DeliveryResult.Moved(request.getParameters().getMigrateToChatId()); }
-if (code == TOO_MANY) {
+        if (e instanceof TelegramApiRequestException request
+                && request.getParameters() != null
+                && request.getParameters().getMigrateToChatId() != null) {
+            return new DeliveryResult.Moved(request.getParameters().getMigrateToChatId());
+        }
+        if (code == TOO_MANY) {
             return new DeliveryResult.RateLimited(retryAfter(e));
         }
         if (code == 0 || code == UNAUTHORIZED || code == NOT_FOUND || code >= SERVER_ERRORS) {

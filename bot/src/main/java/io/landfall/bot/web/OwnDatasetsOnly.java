@@ -1,40 +1,69 @@
 package io.landfall.bot.web;
 
+import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
+import io.javalin.http.NotFoundResponse;
+import io.landfall.bot.database.Database;
 import io.landfall.bot.person.Person;
 import java.util.Optional;
 import java.util.Set;
-import io.landfall.bot.database.Database;
-import io.javalin.http.NotFoundResponse;
-import io.javalin.http.Context;
 import java.util.stream.Stream;
+
 /**
  * Keeps people who are limited to some datasets away from all others. A route is closed to them unless its path names a dataset,
  * a file or a report of theirs, or it is listed here. So a new route shows them nothing by accident.
  */
 final class OwnDatasetsOnly {
-/** These show no dataset, or leave out those of others themselves. */
-private static final Set<String> FOR_ALL = Set.of("/", "/questions", "/datasets", "/reports", "/changes", "/commands/{id}", "/language/{language}", "/account", "/account/password", "/account/logins/{id}/end");
+    /** These show no dataset, or leave out those of others themselves. */
+    private static final Set<String> FOR_ALL = Set.of(
+            "/",
+            "/questions",
+            "/datasets",
+            "/reports",
+            "/changes",
+            "/commands/{id}",
+            "/language/{language}",
+            "/account",
+            "/account/password",
+            "/account/logins/{id}/end");
 
-private final Database database;
+    private final Database database;
 
-OwnDatasetsOnly(Database database) { this.database = database; }
+    OwnDatasetsOnly(Database database) {
+        this.database = database;
+    }
 
-/** What belongs to others gets the same answer as what does not exist. */
-void check(Context context) {
-Person person = Visitors.of(context);
-if (person.seesAll()) { return; }
-boolean namesOthers = Stream.of("dataset", "into").flatMap(name -> context.queryParams(name).stream()).anyMatch(dataset -> !dataset.isEmpty() && !person.sees(dataset));
-String route = WebServer.route(context);
-if (namesOthers || !(FOR_ALL.contains(route) || dataset(context, route).filter(person::sees).isPresent())) { throw new NotFoundResponse(); }
-}
+    /** What belongs to others gets the same answer as what does not exist. */
+    void check(Context context) {
+        Person person = Visitors.of(context);
+        if (person.seesAll()) {
+            return;
+        }
+        boolean namesOthers = Stream.of("dataset", "into")
+                .flatMap(name -> context.queryParams(name).stream())
+                .anyMatch(dataset -> !dataset.isEmpty() && !person.sees(dataset));
+        String route = WebServer.route(context);
+        if (namesOthers
+                || !(FOR_ALL.contains(route)
+                        || dataset(context, route).filter(person::sees).isPresent())) {
+            throw new NotFoundResponse();
+        }
+    }
 
-private Optional<String> dataset(Context context, String route) {
-if (route.contains("{dataset}")) { return Optional.of(context.pathParam("dataset")); }
-if (route.startsWith("/files/{key}")) { return find("select dataset from landed_file where file_key = ?", context.pathParam("key")); }
-if (route.startsWith("/reports/{id}")) { return find("select dataset from report where report_id = ?", context.pathParam("id")); }
-throw new ForbiddenResponse(Pages.texts(context).get("account.limited"));
-}
+    private Optional<String> dataset(Context context, String route) {
+        if (route.contains("{dataset}")) {
+            return Optional.of(context.pathParam("dataset"));
+        }
+        if (route.startsWith("/files/{key}")) {
+            return find("select dataset from landed_file where file_key = ?", context.pathParam("key"));
+        }
+        if (route.startsWith("/reports/{id}")) {
+            return find("select dataset from report where report_id = ?", context.pathParam("id"));
+        }
+        throw new ForbiddenResponse(Pages.texts(context).get("account.limited"));
+    }
 
-private Optional<String> find(String sql, String key) { return database.inTransaction(transaction -> transaction.first(sql, row -> row.getString(1), key)); }
+    private Optional<String> find(String sql, String key) {
+        return database.inTransaction(transaction -> transaction.first(sql, row -> row.getString(1), key));
+    }
 }

@@ -1,10 +1,10 @@
 package io.landfall.bot.web;
 
-import java.util.Locale;
 import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
 import io.javalin.http.HandlerType;
 import java.net.URI;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -25,22 +25,28 @@ final class OwnPagesOnly {
         this.address = address;
     }
 
+    void checkHost(Context context) {
+        String host = Optional.ofNullable(context.header("Host")).orElse("");
+        if (!address.map(own -> origin(own.getAuthority()).equals(origin(host)))
+                .orElseGet(() -> THIS_MACHINE.matcher(host).matches())) {
+            throw new ForbiddenResponse("open this page as "
+                    + address.map(URI::toString).orElse("http://127.0.0.1:" + context.port() + "/"));
+        }
+    }
 
-void checkHost(Context context) {
-String host = Optional.ofNullable(context.header("Host")).orElse("");
-if (!address.map(own -> origin(own.getAuthority()).equals(origin(host))).orElseGet(() -> THIS_MACHINE.matcher(host).matches())) {
-throw new ForbiddenResponse("open this page as " + address.map(URI::toString).orElse("http://127.0.0.1:" + context.port() + "/"));
-}
-}
+    void checkOrigin(Context context) {
+        String from = context.header("Origin");
+        if (!HARMLESS.contains(context.method())
+                && from != null
+                && !from.equals(origin(String.valueOf(context.header("Host"))))) {
+            throw new ForbiddenResponse("this request comes from another page");
+        }
+    }
 
-void checkOrigin(Context context) {
-String from = context.header("Origin");
-if (!HARMLESS.contains(context.method()) && from != null && !from.equals(origin(String.valueOf(context.header("Host"))))) { throw new ForbiddenResponse("this request comes from another page"); }
-}
-
-/** As browsers write it: in lower case, and without the scheme's usual port. */
-private String origin(String host) {
-String scheme = address.map(URI::getScheme).orElse("http");
-return scheme + "://" + host.toLowerCase(Locale.ROOT).replaceFirst(scheme.equals("https") ? ":443$" : ":80$", "");
-}
+    /** As browsers write it: in lower case, and without the scheme's usual port. */
+    private String origin(String host) {
+        String scheme = address.map(URI::getScheme).orElse("http");
+        return scheme + "://"
+                + host.toLowerCase(Locale.ROOT).replaceFirst(scheme.equals("https") ? ":443$" : ":80$", "");
+    }
 }

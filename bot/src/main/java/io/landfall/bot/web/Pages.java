@@ -1,18 +1,18 @@
 package io.landfall.bot.web;
 
-import io.landfall.contract.command.Role;
-import java.util.stream.Stream;
-import java.util.List;
-import io.landfall.bot.person.Person;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 import io.javalin.http.Context;
+import io.landfall.bot.person.Person;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.command.Role;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Renders the templates of {@code src/main/jte}, which escape every value by its place. */
 public final class Pages {
@@ -47,10 +47,10 @@ public final class Pages {
     }
 
     /** Chooses the language of this answer and of the browser's later ones. */
-public static void speak(Context context, String tag) {
-String language = Texts.in(tag).language();
-speakOnce(context, language);
-context.cookie(LANGUAGE, language, (int) Duration.ofDays(365).toSeconds());
+    public static void speak(Context context, String tag) {
+        String language = Texts.in(tag).language();
+        speakOnce(context, language);
+        context.cookie(LANGUAGE, language, (int) Duration.ofDays(365).toSeconds());
     }
 
     static void notFound(Context context) {
@@ -70,12 +70,16 @@ context.cookie(LANGUAGE, language, (int) Duration.ofDays(365).toSeconds());
         });
     }
 
-/** The pages that the header offers to a person. */
-public static List<String> menu(Person person) {
-return Stream.of("files", "datasets", "tables", "reports", "people", "system").filter(page -> !person.equals(Person.ANONYMOUS) && switch (page) {
-case "tables" -> person.seesAll();
-case "people" -> person.role() == Role.ADMIN && person.id() != 0;
-case "system" -> person.role() == Role.ADMIN;
-default -> true; }).toList();
-}
+    /** The pages that the header offers to a person. */
+    public static List<String> menu(Person person) {
+        return Stream.of("files", "datasets", "tables", "reports", "people", "system")
+                .filter(page -> !person.equals(Person.ANONYMOUS)
+                        && switch (page) {
+                            case "tables" -> person.seesAll();
+                            case "people" -> person.role() == Role.ADMIN && person.id() != 0;
+                            case "system" -> person.role() == Role.ADMIN;
+                            default -> true;
+                        })
+                .toList();
+    }
 }

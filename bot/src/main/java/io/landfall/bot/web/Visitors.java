@@ -1,93 +1,127 @@
 package io.landfall.bot.web;
 
-import java.util.List;
-import io.landfall.bot.database.Database;
-import java.util.Objects;
-import java.util.Map;
 import io.javalin.http.Context;
-import java.util.stream.Collectors;
-import io.landfall.bot.database.Transaction;
-import io.javalin.router.JavalinDefaultRoutingApi;
-import io.landfall.bot.person.Logins;
 import io.javalin.http.Cookie;
-import java.util.Optional;
+import io.javalin.http.HandlerType;
+import io.javalin.http.HttpStatus;
+import io.javalin.http.SameSite;
+import io.javalin.router.JavalinDefaultRoutingApi;
+import io.landfall.bot.database.Database;
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.person.Logins;
 import io.landfall.bot.person.Person;
+import io.landfall.contract.command.Role;
 import io.landfall.contract.settings.WebAccess;
 import io.landfall.contract.text.SecretCode;
-import io.javalin.http.HandlerType;
-import io.landfall.contract.command.Role;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.javalin.http.SameSite;
-import io.javalin.http.HttpStatus;
+
 /**
  * Who looks at the pages. On this machine, everybody may do everything. Where other machines see the pages, every request but
  * those of the login and of senders' links needs a person who is logged in.
  */
 public final class Visitors implements WebFeature {
-private static final String COOKIE = "session";
-private static final String PERSON = "person";
+    private static final String COOKIE = "session";
+    private static final String PERSON = "person";
 
-private static final Person EVERYBODY = new Person(0, "", Role.ADMIN, List.of());
+    private static final Person EVERYBODY = new Person(0, "", Role.ADMIN, List.of());
 
-/** Browsers and systems also name those that they descend from, so the more special ones come first. */
-private static final List<String> BROWSERS = List.of("YaBrowser", "Edg", "Firefox", "Chrome", "Safari");
-private static final List<String> SYSTEMS = List.of("Android", "iPhone", "iPad", "Windows", "Mac", "Linux");
+    /** Browsers and systems also name those that they descend from, so the more special ones come first. */
+    private static final List<String> BROWSERS = List.of("YaBrowser", "Edg", "Firefox", "Chrome", "Safari");
 
-private final Database database;
-private final Logins logins;
-private final WebAccess access;
+    private static final List<String> SYSTEMS = List.of("Android", "iPhone", "iPad", "Windows", "Mac", "Linux");
 
-/** Knows people by the cookies of their logins. */
-public Visitors(Database database, Logins logins, WebAccess access) { this.database = database; this.logins = logins; this.access = access; }
+    private final Database database;
+    private final Logins logins;
+    private final WebAccess access;
 
-/** Who sent a request. */
-public static Person of(Context context) { return Objects.requireNonNullElse(context.attribute(PERSON), Person.ANONYMOUS); }
+    /** Knows people by the cookies of their logins. */
+    public Visitors(Database database, Logins logins, WebAccess access) {
+        this.database = database;
+        this.logins = logins;
+        this.access = access;
+    }
 
-/** The id of the login that sent a request. */
-public static String loginId(Context context) { return code(context).map(SecretCode::sha256).orElse(""); }
+    /** Who sent a request. */
+    public static Person of(Context context) {
+        return Objects.requireNonNullElse(context.attribute(PERSON), Person.ANONYMOUS);
+    }
 
-private static Optional<SecretCode> code(Context context) { return Optional.ofNullable(context.cookie(COOKIE)).map(SecretCode::new); }
+    /** The id of the login that sent a request. */
+    public static String loginId(Context context) {
+        return code(context).map(SecretCode::sha256).orElse("");
+    }
 
-@Override public void addTo(JavalinDefaultRoutingApi routes) {
-OwnPagesOnly own = new OwnPagesOnly(access.address());
-routes.before(context -> {
-context.header("Referrer-Policy", "strict-origin").header("X-Content-Type-Options", "nosniff");
-own.checkHost(context);
-if (!context.path().startsWith(Pages.OF_SENDERS)) { // the link is the proof there, and no cookie counts
-own.checkOrigin(context);
-check(context);
-}
-});
-routes.beforeMatched(new OwnDatasetsOnly(database)::check);
-}
+    private static Optional<SecretCode> code(Context context) {
+        return Optional.ofNullable(context.cookie(COOKIE)).map(SecretCode::new);
+    }
 
-private void check(Context context) {
-String path = context.path();
-if (access.address().isEmpty()) { context.attribute(PERSON, EVERYBODY); return; }
-if (path.startsWith("/assets/")) { return; }
-boolean isLogin = path.equals("/login") || path.startsWith("/login/");
-Optional<Person> person = code(context).filter(any -> !isLogin).flatMap(code -> database.inTransaction(transaction -> logins.person(transaction, code)));
-if (person.isPresent()) { context.attribute(PERSON, person.get()); return; }
-Optional.ofNullable(context.queryParam("language")).ifPresent(language -> Pages.speak(context, language));
-if (!isLogin) {
-String query = context.queryString();
-Pages.show(context.status(HttpStatus.UNAUTHORIZED), "account/login", Map.of("next", context.method().equals(HandlerType.GET) ? path + (query == null ? "" : "?" + query) : "/"));
-context.skipRemainingHandlers();
-}
-}
+    @Override
+    public void addTo(JavalinDefaultRoutingApi routes) {
+        OwnPagesOnly own = new OwnPagesOnly(access.address());
+        routes.before(context -> {
+            context.header("Referrer-Policy", "strict-origin").header("X-Content-Type-Options", "nosniff");
+            own.checkHost(context);
+            if (!context.path().startsWith(Pages.OF_SENDERS)) { // the link is the proof there, and no cookie counts
+                own.checkOrigin(context);
+                check(context);
+            }
+        });
+        routes.beforeMatched(new OwnDatasetsOnly(database)::check);
+    }
 
-/** Logs the browser of a request in. */
-public void logIn(Transaction transaction, Context context, long personId) {
-Cookie cookie = new Cookie(COOKIE, logins.begin(transaction, personId, browser(context)).text());
-cookie.setMaxAge((int) Logins.SESSION.toSeconds());
-cookie.setHttpOnly(true);
-cookie.setSecure(access.isHttps());
-cookie.setSameSite(SameSite.LAX);
-context.cookie(cookie);
-}
+    private void check(Context context) {
+        String path = context.path();
+        if (access.address().isEmpty()) {
+            context.attribute(PERSON, EVERYBODY);
+            return;
+        }
+        if (path.startsWith("/assets/")) {
+            return;
+        }
+        boolean isLogin = path.equals("/login") || path.startsWith("/login/");
+        Optional<Person> person = code(context)
+                .filter(any -> !isLogin)
+                .flatMap(code -> database.inTransaction(transaction -> logins.person(transaction, code)));
+        if (person.isPresent()) {
+            context.attribute(PERSON, person.get());
+            return;
+        }
+        Optional.ofNullable(context.queryParam("language")).ifPresent(language -> Pages.speak(context, language));
+        if (!isLogin) {
+            String query = context.queryString();
+            Pages.show(
+                    context.status(HttpStatus.UNAUTHORIZED),
+                    "account/login",
+                    Map.of(
+                            "next",
+                            context.method().equals(HandlerType.GET)
+                                    ? path + (query == null ? "" : "?" + query)
+                                    : "/"));
+            context.skipRemainingHandlers();
+        }
+    }
 
-private static String browser(Context context) {
-String agent = Objects.requireNonNullElse(context.userAgent(), "");
-return Stream.of(BROWSERS, SYSTEMS).flatMap(names -> names.stream().filter(agent::contains).limit(1)).collect(Collectors.joining(", ")).replace("Edg", "Edge");
-}
+    /** Logs the browser of a request in. */
+    public void logIn(Transaction transaction, Context context, long personId) {
+        Cookie cookie = new Cookie(
+                COOKIE, logins.begin(transaction, personId, browser(context)).text());
+        cookie.setMaxAge((int) Logins.SESSION.toSeconds());
+        cookie.setHttpOnly(true);
+        cookie.setSecure(access.isHttps());
+        cookie.setSameSite(SameSite.LAX);
+        context.cookie(cookie);
+    }
+
+    private static String browser(Context context) {
+        String agent = Objects.requireNonNullElse(context.userAgent(), "");
+        return Stream.of(BROWSERS, SYSTEMS)
+                .flatMap(names -> names.stream().filter(agent::contains).limit(1))
+                .collect(Collectors.joining(", "))
+                .replace("Edg", "Edge");
+    }
 }

@@ -1,7 +1,5 @@
 package io.landfall.bot.web;
 
-import io.landfall.contract.command.Verb;
-import io.landfall.contract.command.Argument;
 import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
 import io.javalin.http.HttpStatus;
@@ -13,8 +11,10 @@ import io.landfall.bot.outgoing.OutgoingEvents;
 import io.landfall.bot.person.CommandRecords;
 import io.landfall.bot.person.Person;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Role;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
@@ -100,10 +100,16 @@ public final class WebCommands implements EventReaction, WebFeature {
         }
         Person person = permit(context, request.verb().role(), request.verb().word() + " " + request.arguments());
         // "join" takes files from outside of the dataset.
-if (!person.seesAll() && (request.verb() == Verb.JOIN || request.find(Argument.DATASET).filter(person::sees).isEmpty() || !request.find(Argument.PROPOSAL).map(person::sees).orElse(true))) {
-throw refusal(person, request.verb().word() + " " + request.arguments(), Pages.texts(context).get("account.limited"));
-}
-return new Command(request.verb().word(), request.arguments(), person.onThePage());
+        if (!person.seesAll()
+                && (request.verb() == Verb.JOIN
+                        || request.find(Argument.DATASET).filter(person::sees).isEmpty()
+                        || !request.find(Argument.PROPOSAL).map(person::sees).orElse(true))) {
+            throw refusal(
+                    person,
+                    request.verb().word() + " " + request.arguments(),
+                    Pages.texts(context).get("account.limited"));
+        }
+        return new Command(request.verb().word(), request.arguments(), person.onThePage());
     }
 
     /** Returns the command's id. */
@@ -135,8 +141,6 @@ return new Command(request.verb().word(), request.arguments(), person.onThePage(
         }
     }
 
-    
-
     /** Records that a person put a file at a path of the inbox. */
     public void recordSent(Person person, String path) {
         database.change(
@@ -148,14 +152,15 @@ return new Command(request.verb().word(), request.arguments(), person.onThePage(
         Person person = Visitors.of(context);
         if (!person.may(needed, Optional.empty())) {
             throw refusal(person, what, Pages.texts(context).get("forbidden", needed.word()));
-}
-return person;
-}
+        }
+        return person;
+    }
 
-private ForbiddenResponse refusal(Person person, String what, String reason) {
-database.change(transaction -> records.refuse(transaction, "web-" + UUID.randomUUID(), person.onThePage(), what));
-return new ForbiddenResponse(reason);
-}
+    private ForbiddenResponse refusal(Person person, String what, String reason) {
+        database.change(
+                transaction -> records.refuse(transaction, "web-" + UUID.randomUUID(), person.onThePage(), what));
+        return new ForbiddenResponse(reason);
+    }
 
     /** Sends a command, and answers the request with its outcome, which the page shows. */
     public void answer(Context context, Request request) throws IOException, InterruptedException {

@@ -1,20 +1,20 @@
 package io.landfall.bot.web;
 
-import java.time.Duration;
-import org.eclipse.jetty.server.ServerConnector;
-import io.landfall.contract.settings.WebAccess;
 import io.javalin.Javalin;
 import io.javalin.http.ContentType;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import io.landfall.bot.database.DatabaseException;
+import io.landfall.contract.settings.WebAccess;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.eclipse.jetty.server.ServerConnector;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,8 +28,8 @@ public final class WebServer implements AutoCloseable {
 
     private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(1);
 
-private final Javalin server;
-private final Optional<ServerCertificate> certificate;
+    private final Javalin server;
+    private final Optional<ServerCertificate> certificate;
 
     /**
      * Starts the server.
@@ -40,18 +40,18 @@ private final Optional<ServerCertificate> certificate;
      * @throws RuntimeException if the port is in use
      */
     public WebServer(List<WebFeature> features, WebAccess access, int port) {
-Optional<ServerCertificate> tls = access.tls().map(ServerCertificate::new);
-this.certificate = tls;
+        Optional<ServerCertificate> tls = access.tls().map(ServerCertificate::new);
+        this.certificate = tls;
         this.server = Javalin.create(config -> {
                     config.startup.showJavalinBanner = false;
                     config.startup.showOldJavalinVersionWarning = false;
                     tls.ifPresent(files -> config.jetty.addConnector((jetty, http) -> {
-ServerConnector connector = files.connector(jetty, http);
-connector.setHost(access.listen());
-connector.setPort(port);
-return connector;
-}));
-config.http.maxRequestSize = LONGEST_FORM;
+                        ServerConnector connector = files.connector(jetty, http);
+                        connector.setHost(access.listen());
+                        connector.setPort(port);
+                        return connector;
+                    }));
+                    config.http.maxRequestSize = LONGEST_FORM;
                     config.routes.get("/assets/{name}", WebServer::asset);
                     features.forEach(feature -> feature.addTo(config.routes));
                     config.routes.error(HttpStatus.NOT_FOUND, Pages::notFound);
@@ -70,12 +70,19 @@ config.http.maxRequestSize = LONGEST_FORM;
     }
 
     /** Takes a renewed certificate; returns when to look again. */
-public Duration renewCertificate() { certificate.ifPresent(ServerCertificate::renew); return RENEWAL_INTERVAL; }
+    public Duration renewCertificate() {
+        certificate.ifPresent(ServerCertificate::renew);
+        return RENEWAL_INTERVAL;
+    }
 
-/** The pattern of a request's route. Unlike its path, it contains no secret. */
-static String route(Context context) { return Optional.ofNullable(context.endpoints().matchedHttpEndpoint()).map(endpoint -> endpoint.path).orElse("a request"); }
+    /** The pattern of a request's route. Unlike its path, it contains no secret. */
+    static String route(Context context) {
+        return Optional.ofNullable(context.endpoints().matchedHttpEndpoint())
+                .map(endpoint -> endpoint.path)
+                .orElse("a request");
+    }
 
-/** The port that it listens on. */
+    /** The port that it listens on. */
     public int port() {
         return server.port();
     }

@@ -1,7 +1,5 @@
 package io.landfall.bot.table;
 
-import java.util.Optional;
-import io.landfall.contract.settings.WebAccess;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -14,6 +12,7 @@ import io.landfall.bot.web.WebFeature;
 import io.landfall.bot.web.WebServer;
 import io.landfall.chat.Browser;
 import io.landfall.contract.command.Role;
+import io.landfall.contract.settings.WebAccess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -28,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
@@ -58,7 +58,10 @@ class TablePagesTest {
                         + "COMMENT ON COLUMN landfall.wells.text IS '<Remark>';"
                         + "CREATE TABLE landfall.files (name text)"));
         String url = TestDatabase.url(folder).replaceFirst("\\?user=.*", "");
-        server = new WebServer(List.of(VISITOR, new TablePages(new RowsDatabase(url, reader))), new WebAccess(Optional.empty(), "127.0.0.1", Optional.empty()), 0);
+        server = new WebServer(
+                List.of(VISITOR, new TablePages(new RowsDatabase(url, reader))),
+                new WebAccess(Optional.empty(), "127.0.0.1", Optional.empty()),
+                0);
     }
 
     @AfterAll
@@ -187,8 +190,10 @@ class TablePagesTest {
 
     @Test
     void saysThatThereAreNoRows() throws Exception {
-        try (WebServer none =
-                new WebServer(List.of(VISITOR, new TablePages(new RowsDatabase("off", ""))), new WebAccess(Optional.empty(), "127.0.0.1", Optional.empty()), 0)) {
+        try (WebServer none = new WebServer(
+                List.of(VISITOR, new TablePages(new RowsDatabase("off", ""))),
+                new WebAccess(Optional.empty(), "127.0.0.1", Optional.empty()),
+                0)) {
             URI address = URI.create("http://127.0.0.1:" + none.port() + "/tables");
             assertThat(HttpClient.newHttpClient()
                             .send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString())

@@ -1,8 +1,8 @@
 package io.landfall.cli.operation;
 
-import io.landfall.cli.start.WayIn;
 import io.landfall.cli.context.LocalContext;
 import io.landfall.cli.start.Addresses;
+import io.landfall.cli.start.WayIn;
 import io.landfall.deployer.backup.Restore;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.local.process.CommandLock;
@@ -57,7 +57,7 @@ public final class RestoreLocallyCommand implements Callable<Integer> {
             }
             new Launcher(system, context.terminal()).up();
             Addresses.of(system).forEach(context.terminal()::say);
-WayIn.print(context, system, context.terminal().isLive());
+            WayIn.print(context, system, context.terminal().isLive());
             return 0;
         });
     }

@@ -53,7 +53,7 @@ public final class DemoCommand implements Callable<Integer> {
                 .say(context.terminal()
                         .good("All reports are delivered, after %.0f s.".formatted((System.nanoTime() - begin) / 1e9)));
         Addresses.of(system).forEach(context.terminal()::say);
-WayIn.print(context, system, context.terminal().isLive());
+        WayIn.print(context, system, context.terminal().isLive());
         context.terminal().say("");
         context.terminal().say("The system runs on: drop another file into the inbox, or end it with ./landfall down");
         return 0;

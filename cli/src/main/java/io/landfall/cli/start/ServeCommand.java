@@ -34,7 +34,7 @@ public final class ServeCommand implements Callable<Integer> {
         if (supervisor.awaitReady()) {
             context.terminal().say("Landfall is ready.");
             Addresses.of(system).forEach(context.terminal()::say);
-WayIn.print(context, system, context.terminal().isLive());
+            WayIn.print(context, system, context.terminal().isLive());
         }
         Thread.currentThread().join(); // the supervisor ends the process
         return 0;

@@ -48,7 +48,10 @@ public final class UpCommand implements Callable<Integer> {
             return 0;
         }
         Addresses.of(system).forEach(context.terminal()::say);
-WayIn.print(context, system, context.terminal().isLive() || !context.environment().containsKey("JOURNAL_STREAM"));
+        WayIn.print(
+                context,
+                system,
+                context.terminal().isLive() || !context.environment().containsKey("JOURNAL_STREAM"));
         return 0;
     }
 }

@@ -149,8 +149,14 @@ public enum Verb {
             List.of(),
             TERMINAL,
             PAGE),
-    LOGIN(Recipient.BOT, ADMIN, Message.of("verb.login"), List.of(Argument.CODE_HASH, Argument.UNTIL), List.of(Argument.PERSON, Argument.FIRST), UNRECORDED),
-PAUSE(JOB, ADMIN, Message.of("verb.pause"), List.of(DATASET), List.of(), TERMINAL, CHAT, PAGE),
+    LOGIN(
+            Recipient.BOT,
+            ADMIN,
+            Message.of("verb.login"),
+            List.of(Argument.CODE_HASH, Argument.UNTIL),
+            List.of(Argument.PERSON, Argument.FIRST),
+            UNRECORDED),
+    PAUSE(JOB, ADMIN, Message.of("verb.pause"), List.of(DATASET), List.of(), TERMINAL, CHAT, PAGE),
     RESUME(JOB, ADMIN, Message.of("verb.resume"), List.of(DATASET), List.of(), TERMINAL, CHAT, PAGE),
     FAIL(JOB, SENDER, Message.of("verb.fail"), List.of(DATASET, FILE_ID, REASON), List.of(), TERMINAL, CHAT, PAGE),
     WITHDRAW(

@@ -1,6 +1,5 @@
 package io.landfall.contract.settings;
 
-import java.net.URI;
 /**
  * All settings of Landfall. {@code .env.example} is generated from them. Secrets can also be read from a file that
  * {@code <NAME>_FILE} names.
@@ -116,8 +115,11 @@ public enum Setting {
     TELEGRAM_TOKEN(Kind.SECRET, "", "The bot's token from @BotFather. Without it the local run uses the local chat."),
     /** Telegram API. */
     TELEGRAM_API(Kind.URI, "https://api.telegram.org", "Address of the Bot API."),
-/** Files of an own Bot API server. */
-TELEGRAM_FILES(Kind.TEXT, "", "The absolute path at which the bot sees the folder (--dir) of your own Bot API server, if that runs with --local."),
+    /** Files of an own Bot API server. */
+    TELEGRAM_FILES(
+            Kind.TEXT,
+            "",
+            "The absolute path at which the bot sees the folder (--dir) of your own Bot API server, if that runs with --local."),
     /** Allow-list. */
     TELEGRAM_ALLOW(Kind.TEXT, "", "Telegram user ids of the first admins, separated by commas; they let others in."),
     /** Chats. */
@@ -211,12 +213,18 @@ TELEGRAM_FILES(Kind.TEXT, "", "The absolute path at which the bot sees the folde
             "",
             "Where people on other machines open the web page: http://host:port or https://host."
                     + " They have to log in. Only this machine sees the page if it is empty."),
-/** Where the pages listen. */
-WEB_LISTEN(Kind.TEXT, "", "The IP address that the web page listens on. If empty: 127.0.0.1, or 0.0.0.0 (all) with LANDFALL_WEB_ADDRESS."),
-/** The certificate of the pages. */
-WEB_CERTIFICATE(Kind.TEXT, "", "A PEM file with the web page's certificate and its chain. The page then serves only HTTPS."),
-/** Its key. */
-WEB_KEY(Kind.TEXT, "", "A PEM file with the private key of that certificate, without a password."),
+    /** Where the pages listen. */
+    WEB_LISTEN(
+            Kind.TEXT,
+            "",
+            "The IP address that the web page listens on. If empty: 127.0.0.1, or 0.0.0.0 (all) with LANDFALL_WEB_ADDRESS."),
+    /** The certificate of the pages. */
+    WEB_CERTIFICATE(
+            Kind.TEXT,
+            "",
+            "A PEM file with the web page's certificate and its chain. The page then serves only HTTPS."),
+    /** Its key. */
+    WEB_KEY(Kind.TEXT, "", "A PEM file with the private key of that certificate, without a password."),
     /** PostgreSQL's port. */
     PORT_POSTGRES(Kind.PORT, "15432", "Local run: PostgreSQL with the current rows."),
     /** Commands. */

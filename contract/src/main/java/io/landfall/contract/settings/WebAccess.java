@@ -1,12 +1,13 @@
 package io.landfall.contract.settings;
 
 import io.landfall.contract.message.Message;
-import java.util.List;
-import java.net.URISyntaxException;
-import java.util.Optional;
-import java.util.ArrayList;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * How people reach the web page.
  *
@@ -15,47 +16,79 @@ import java.nio.file.Path;
  * @param tls the files that it serves HTTPS with
  */
 public record WebAccess(Optional<URI> address, String listen, Optional<PemFiles> tls) {
-private static final String OCTET = "(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
-private static final String IP_ADDRESS = OCTET + "(\\." + OCTET + "){3}|(\\p{XDigit}{0,4}:){2,7}\\p{XDigit}{0,4}|localhost";
-private static final String LOOPBACK = "127\\.[\\d.]+|\\[?::1]?|localhost";
+    private static final String OCTET = "(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
+    private static final String IP_ADDRESS =
+            OCTET + "(\\." + OCTET + "){3}|(\\p{XDigit}{0,4}:){2,7}\\p{XDigit}{0,4}|localhost";
+    private static final String LOOPBACK = "127\\.[\\d.]+|\\[?::1]?|localhost";
 
-/** A certificate with its chain, and its private key. */
-public record PemFiles(Path certificate, Path key) {}
+    /** A certificate with its chain, and its private key. */
+    public record PemFiles(Path certificate, Path key) {}
 
-/**
- * Reads the settings.
- *
- * @throws InvalidSettingsException naming all that is wrong with them
- */
-public static WebAccess of(Settings settings) {
-List<String> problems = new ArrayList<>();
-boolean isPublic = !settings.text(Setting.WEB_ADDRESS).isEmpty();
-Optional<URI> address = address(settings.text(Setting.WEB_ADDRESS));
-if (isPublic && address.isEmpty()) { problems.add("LANDFALL_WEB_ADDRESS: must be http://host:port or https://host"); }
-String listen = Optional.of(settings.text(Setting.WEB_LISTEN)).filter(given -> !given.isEmpty()).orElse(isPublic ? "0.0.0.0" : "127.0.0.1");
-if (!listen.matches(IP_ADDRESS)) { problems.add("LANDFALL_WEB_LISTEN=" + listen + ": must be an IP address of this machine, or 0.0.0.0 for all; the port is LANDFALL_PORT_WEB"); }
-else if (!isPublic && !List.of("127.0.0.1", "localhost").contains(listen)) { problems.add("LANDFALL_WEB_LISTEN=" + listen + ": needs LANDFALL_WEB_ADDRESS, without which the page has no login"); }
-String certificate = settings.text(Setting.WEB_CERTIFICATE);
-String key = settings.text(Setting.WEB_KEY);
-if (certificate.isEmpty() != key.isEmpty()) { problems.add("LANDFALL_WEB_CERTIFICATE and LANDFALL_WEB_KEY: set both, or neither"); }
-WebAccess access = new WebAccess(address, listen, key.isEmpty() ? Optional.empty() : Optional.of(new PemFiles(Path.of(certificate), Path.of(key))));
-if (!certificate.isEmpty() && !access.isHttps()) { problems.add("LANDFALL_WEB_CERTIFICATE: needs a LANDFALL_WEB_ADDRESS that begins with https://"); }
-if (!problems.isEmpty()) { throw new InvalidSettingsException(problems); }
-return access;
-}
+    /**
+     * Reads the settings.
+     *
+     * @throws InvalidSettingsException naming all that is wrong with them
+     */
+    public static WebAccess of(Settings settings) {
+        List<String> problems = new ArrayList<>();
+        boolean isPublic = !settings.text(Setting.WEB_ADDRESS).isEmpty();
+        Optional<URI> address = address(settings.text(Setting.WEB_ADDRESS));
+        if (isPublic && address.isEmpty()) {
+            problems.add("LANDFALL_WEB_ADDRESS: must be http://host:port or https://host");
+        }
+        String listen = Optional.of(settings.text(Setting.WEB_LISTEN))
+                .filter(given -> !given.isEmpty())
+                .orElse(isPublic ? "0.0.0.0" : "127.0.0.1");
+        if (!listen.matches(IP_ADDRESS)) {
+            problems.add("LANDFALL_WEB_LISTEN=" + listen
+                    + ": must be an IP address of this machine, or 0.0.0.0 for all; the port is LANDFALL_PORT_WEB");
+        } else if (!isPublic && !List.of("127.0.0.1", "localhost").contains(listen)) {
+            problems.add("LANDFALL_WEB_LISTEN=" + listen
+                    + ": needs LANDFALL_WEB_ADDRESS, without which the page has no login");
+        }
+        String certificate = settings.text(Setting.WEB_CERTIFICATE);
+        String key = settings.text(Setting.WEB_KEY);
+        if (certificate.isEmpty() != key.isEmpty()) {
+            problems.add("LANDFALL_WEB_CERTIFICATE and LANDFALL_WEB_KEY: set both, or neither");
+        }
+        WebAccess access = new WebAccess(
+                address,
+                listen,
+                key.isEmpty() ? Optional.empty() : Optional.of(new PemFiles(Path.of(certificate), Path.of(key))));
+        if (!certificate.isEmpty() && !access.isHttps()) {
+            problems.add("LANDFALL_WEB_CERTIFICATE: needs a LANDFALL_WEB_ADDRESS that begins with https://");
+        }
+        if (!problems.isEmpty()) {
+            throw new InvalidSettingsException(problems);
+        }
+        return access;
+    }
 
-private static Optional<URI> address(String text) {
-try { return Optional.of(new URI(text)).filter(uri -> text.matches("https?://.*") && uri.getHost() != null); }
-catch (URISyntaxException e) { return Optional.empty(); }
-}
+    private static Optional<URI> address(String text) {
+        try {
+            return Optional.of(new URI(text)).filter(uri -> text.matches("https?://.*") && uri.getHost() != null);
+        } catch (URISyntaxException e) {
+            return Optional.empty();
+        }
+    }
 
-/** Whether browsers use HTTPS, to the page itself or to a proxy before it. */
-public boolean isHttps() { return address.filter(uri -> uri.getScheme().equals("https")).isPresent(); }
+    /** Whether browsers use HTTPS, to the page itself or to a proxy before it. */
+    public boolean isHttps() {
+        return address.filter(uri -> uri.getScheme().equals("https")).isPresent();
+    }
 
-/** What to mend if other machines can reach the page without encryption. */
-public Optional<Message> warning() {
-if (tls.isPresent() || address.isEmpty()) { return Optional.empty(); }
-if (isHttps()) { return listen.matches(LOOPBACK) ? Optional.empty() : Optional.of(Message.of("login.open-port").with("listen", listen)); }
-return listen.matches(LOOPBACK) && address.get().getHost().matches(LOOPBACK) ? Optional.empty() : Optional.of(Message.of("login.plain-http"));
-}
+    /** What to mend if other machines can reach the page without encryption. */
+    public Optional<Message> warning() {
+        if (tls.isPresent() || address.isEmpty()) {
+            return Optional.empty();
+        }
+        if (isHttps()) {
+            return listen.matches(LOOPBACK)
+                    ? Optional.empty()
+                    : Optional.of(Message.of("login.open-port").with("listen", listen));
+        }
+        return listen.matches(LOOPBACK) && address.get().getHost().matches(LOOPBACK)
+                ? Optional.empty()
+                : Optional.of(Message.of("login.plain-http"));
+    }
 }

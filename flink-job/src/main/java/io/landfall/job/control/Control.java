@@ -123,8 +123,17 @@ final class Control {
                     case JANITOR ->
                         new CleanUp(new Janitor(hdfs, contracts, settings.eraseAfter(), clock), settings.janitorAge());
                     case WITHDRAW -> new WithdrawFile(contracts, hdfs, clock, settings.eraseAfter());
-                    case DISMISS, LOGIN, EXCUSE, LINK, UNLINK, REPORT, ANNOTATE, REDEPLOY, ROLLBACK, RESCALE, SAVEPOINT ->
-                        throw new IllegalStateException(verb + " is for another part");
+                    case DISMISS,
+                            LOGIN,
+                            EXCUSE,
+                            LINK,
+                            UNLINK,
+                            REPORT,
+                            ANNOTATE,
+                            REDEPLOY,
+                            ROLLBACK,
+                            RESCALE,
+                            SAVEPOINT -> throw new IllegalStateException(verb + " is for another part");
                 };
                 verbs.put(verb.word(), handler);
             }

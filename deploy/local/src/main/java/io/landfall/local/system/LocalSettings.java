@@ -1,11 +1,11 @@
 package io.landfall.local.system;
 
-import io.landfall.contract.settings.WebAccess;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.OutboundProxy;
 import io.landfall.contract.settings.RetiredSettings;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
+import io.landfall.contract.settings.WebAccess;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.local.mount.CloudMount;
 import io.landfall.local.process.ListenPort;
@@ -67,13 +67,12 @@ public final class LocalSettings {
                 .derivedDefaults()
                 .forEach((setting, value) -> environment.merge(
                         setting.variable(), value, (given, derived) -> given.isBlank() ? derived : given));
-        environment.replaceAll((name, value) -> namesFile(name) && !value.isEmpty()
-                ? home.root().resolve(value).toString()
-                : value);
+        environment.replaceAll((name, value) ->
+                namesFile(name) && !value.isEmpty() ? home.root().resolve(value).toString() : value);
         try {
             LocalSettings settings = new LocalSettings(home, environment, Settings.of(environment));
             settings.checkLoopback();
-settings.web(); // refuses wrong settings before anything starts
+            settings.web(); // refuses wrong settings before anything starts
 
             OutboundProxy.of(settings.settings);
             return settings;
@@ -172,15 +171,23 @@ settings.web(); // refuses wrong settings before anything starts
         return settings.text(Setting.TELEGRAM_TOKEN).isEmpty();
     }
 
-    private static boolean namesFile(String variable) { return variable.endsWith(FILE) || variable.equals(Setting.WEB_CERTIFICATE.variable()) || variable.equals(Setting.WEB_KEY.variable()); }
+    private static boolean namesFile(String variable) {
+        return variable.endsWith(FILE)
+                || variable.equals(Setting.WEB_CERTIFICATE.variable())
+                || variable.equals(Setting.WEB_KEY.variable());
+    }
 
-/** How people reach the web page. */
-public WebAccess web() { return WebAccess.of(settings); }
+    /** How people reach the web page. */
+    public WebAccess web() {
+        return WebAccess.of(settings);
+    }
 
-/** Whether the settings name admins who log in through Telegram. */
-public boolean hasTelegramAdmins() { return !usesLocalChat() && !settings.list(Setting.TELEGRAM_ALLOW).isEmpty(); }
+    /** Whether the settings name admins who log in through Telegram. */
+    public boolean hasTelegramAdmins() {
+        return !usesLocalChat() && !settings.list(Setting.TELEGRAM_ALLOW).isEmpty();
+    }
 
-/** Whether the bot has a recipient of reports. */
+    /** Whether the bot has a recipient of reports. */
     public boolean deliversReports() {
         return usesLocalChat()
                 || !settings.list(Setting.TELEGRAM_CHATS).isEmpty()
