@@ -36,8 +36,8 @@
 
   <build>
     <plugins>
-      <!-- When the NameNode starts, it reads these two jars from beginning to end, in search of what answers WebHDFS. That takes
-           half as long if nothing must be unpacked. -->
+      <!-- When the NameNode starts, it reads every jar with a package of WebHDFS from beginning to end. So these packages get a small
+           jar of their own. The rest is not compressed again, to keep the build short. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
@@ -53,14 +53,21 @@
               <target>
                 <property name="api" value="${project.build.directory}/lib/hadoop-client-api-${hadoop.version}.jar" />
                 <property name="servers" value="${project.build.directory}/lib/hadoop-client-minicluster-${hadoop.version}.jar" />
-                <zip destfile="${api}.stored" compress="false">
-                  <zipfileset src="${api}" />
+                <property name="webhdfs" value="${project.build.directory}/lib/hadoop-webhdfs.jar" />
+                <property name="scanned" value="org/apache/hadoop/hdfs/web/resources/,org/apache/hadoop/hdfs/server/namenode/web/resources/" />
+                <delete file="${api}" />
+                <delete file="${servers}" />
+                <delete file="${webhdfs}" />
+                <zip destfile="${api}" compress="false">
+                  <zipfileset src="${org.apache.hadoop:hadoop-client-api:jar}" excludes="${scanned}" />
                 </zip>
-                <move file="${api}.stored" tofile="${api}" />
-                <zip destfile="${servers}.stored" compress="false">
-                  <zipfileset src="${servers}" />
+                <zip destfile="${servers}" compress="false">
+                  <zipfileset src="${org.apache.hadoop:hadoop-client-minicluster:jar}" excludes="${scanned}" />
                 </zip>
-                <move file="${servers}.stored" tofile="${servers}" />
+                <zip destfile="${webhdfs}" duplicate="preserve">
+                  <zipfileset src="${org.apache.hadoop:hadoop-client-api:jar}" includes="${scanned}" />
+                  <zipfileset src="${org.apache.hadoop:hadoop-client-minicluster:jar}" includes="${scanned}" />
+                </zip>
               </target>
             </configuration>
           </execution>
