@@ -41,7 +41,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <surefire.jvm.options />
     <!-- Most work of tests, and of the processes that they start, is their own start (decision 046). Only Linux knows huge pages. -->
-    <test.process.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.process.options>
+    <test.process.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Dlandfall.archives.skip=true</test.process.options>
     <test.jit.options>${test.process.options} -XX:+UseParallelGC</test.jit.options>
     <!-- Tests with this tag only run with -Plong. -->
     <excludedGroups>long</excludedGroups>

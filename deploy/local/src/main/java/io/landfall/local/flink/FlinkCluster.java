@@ -42,6 +42,9 @@ public record FlinkCluster(URI hdfs, int slots, Ports ports) {
     /** The main class of the TaskManager. */
     public static final String TASK_MANAGER = "org.apache.flink.runtime.taskexecutor.TaskManagerRunner";
 
+    /** Each process has two actor systems, whose timers would wake up a hundred times a second. */
+    public static final String TIMER_TICK = "-Dpekko.scheduler.tick-duration=100ms";
+
     private static final String LOOPBACK = "127.0.0.1";
     private static final int RETAINED_CHECKPOINTS = 3;
 
@@ -78,7 +81,8 @@ public record FlinkCluster(URI hdfs, int slots, Ports ports) {
     public List<String> jobManagerJvm() {
         Configuration configuration = configuration();
         return words(JobManagerProcessUtils.generateJvmParametersStr(
-                JobManagerProcessUtils.processSpecFromConfig(configuration), configuration));
+                        JobManagerProcessUtils.processSpecFromConfig(configuration), configuration)
+                .replaceFirst("-Xms\\d+", "-Xms112m -Xmn32m"));
     }
 
     /** Options of the TaskManager's virtual machine. */

@@ -10,9 +10,12 @@ import java.util.TreeMap;
  * Configuration of a NameNode and one DataNode on loopback, with one copy of each block.
  *
  * @param data folder of the file system image and the blocks
+ * @param metricsSeconds how old their metrics may be
  * @param ports where the two listen
  */
-public record HdfsStorage(Path data, Ports ports) {
+public record HdfsStorage(Path data, int metricsSeconds, Ports ports) {
+    /** A system property that sets {@link #metricsSeconds}, for benchmarks that count requests. */
+    public static final String METRICS_PERIOD = "landfall.hdfs.metrics.seconds";
 
     /** The main class of the NameNode; also its formatter. */
     public static final String NAME_NODE = "org.apache.hadoop.hdfs.server.namenode.NameNode";
@@ -42,8 +45,7 @@ public record HdfsStorage(Path data, Ports ports) {
         Files.createDirectories(data);
         Files.writeString(folder.resolve("core-site.xml"), xml(core()));
         Files.writeString(folder.resolve("hdfs-site.xml"), xml(hdfs()));
-        // Counts over JMX are of the last second, not of up to ten seconds ago.
-        Files.writeString(folder.resolve("hadoop-metrics2.properties"), "*.period=1\n");
+        Files.writeString(folder.resolve("hadoop-metrics2.properties"), "*.period=" + metricsSeconds + "\n");
     }
 
     /**
@@ -104,6 +106,8 @@ public record HdfsStorage(Path data, Ports ports) {
         properties.put("dfs.datanode.handler.count", "3");
         properties.put("dfs.block.local-path-access.user", System.getProperty("user.name"));
         properties.put("dfs.heartbeat.interval", "1");
+        // The thread that deletes blocks pauses so long, also when there are none; by default 10 ms.
+        properties.put("dfs.namenode.block.deletion.unlock.interval.ms", "500");
         // With one DataNode there is none to replace it in a write.
         properties.put("dfs.client.block.write.replace-datanode-on-failure.policy", "NEVER");
         // Files that come over HTTP are complete some milliseconds after their last block; Hadoop would wait 400.

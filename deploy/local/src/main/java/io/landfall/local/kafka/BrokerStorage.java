@@ -49,6 +49,9 @@ public record BrokerStorage(Path configuration, Path data, int brokerPort, int c
         properties.setProperty("num.network.threads", "2");
         properties.setProperty("num.io.threads", "2");
         properties.setProperty("background.threads", "2");
+        properties.setProperty("group.coordinator.threads", "1");
+        // By default the controller writes an empty record to the disk twice a second.
+        properties.setProperty("metadata.max.idle.interval.ms", "0");
         // The default of 128 MB would be a third of the heap.
         properties.setProperty("log.cleaner.dedupe.buffer.size", Integer.toString(8 * 1024 * 1024));
         Files.createDirectories(configuration);

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * @param jvm options of the virtual machine
  * @param arguments arguments of the main class
  * @param environment its whole environment
- * @param folder its working folder, first on its class path, with its generated configuration
+ * @param folder its working folder, last on its class path, with its generated configuration
  * @param ports where it listens
  * @param after names of the processes that must be ready before it is started
  * @param preparation what is done before
@@ -79,8 +79,9 @@ public record ProcessSpec(
         List<String> command = new ArrayList<>(List.of(java, "-Dlandfall.process=" + name));
         command.addAll(jvm);
         command.add("-cp");
-        List<String> classpath = new ArrayList<>(List.of(folder.toString()));
+        List<String> classpath = new ArrayList<>();
         libs.forEach(lib -> classpath.add(lib + "/*"));
+        classpath.add(folder.toString()); // last, since the class path of an archive has only jars
         command.add(String.join(":", classpath));
         command.add(otherMain);
         command.addAll(otherArguments);
@@ -152,7 +153,7 @@ public record ProcessSpec(
             return this;
         }
 
-        /** Its working folder, first on its class path. */
+        /** Its working folder, last on its class path. */
         public Declaration folder(Path path) {
             folder = path;
             return this;

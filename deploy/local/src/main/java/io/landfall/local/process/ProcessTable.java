@@ -34,6 +34,7 @@ public final class ProcessTable {
     private final Path folder;
     private final Path logs;
     private final String java;
+    private final ClassArchives archives;
 
     /**
      * Opens the table.
@@ -42,7 +43,8 @@ public final class ProcessTable {
      * @param logs where the output of the processes goes, one file each
      * @param java the command that starts a virtual machine
      */
-    public ProcessTable(Path folder, Path logs, String java) {
+    public ProcessTable(Path folder, Path logs, String java, ClassArchives archives) {
+        this.archives = archives;
         this.folder = folder;
         this.logs = logs;
         this.java = java;
@@ -307,7 +309,11 @@ public final class ProcessTable {
         if (Files.isExecutable(SETSID)) {
             command.add(SETSID.toString());
         }
-        command.addAll(javaCommand);
+        command.add(javaCommand.get(0));
+        if (spec.program().isEmpty()) {
+            command.addAll(archives.options(java, spec.libs()));
+        }
+        command.addAll(javaCommand.subList(1, javaCommand.size()));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(spec.folder().toFile())
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))

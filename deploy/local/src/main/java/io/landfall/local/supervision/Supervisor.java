@@ -86,6 +86,11 @@ public final class Supervisor {
                 "backup",
                 Duration.ofMinutes(1),
                 () -> backup.writeIfDue(saved.system(), ZonedDateTime.now(ZoneId.systemDefault())));
+        ArchiveWhenQuiet archives = new ArchiveWhenQuiet(
+                system.settings().home().classArchives(system.settings().var()), this::log);
+        if (!Boolean.getBoolean("landfall.archives.skip")) {
+            repeat("archives", ArchiveWhenQuiet.INTERVAL, archives::check);
+        }
         log("watching the processes in " + system.settings().var());
     }
 

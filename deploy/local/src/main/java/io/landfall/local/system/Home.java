@@ -2,6 +2,7 @@ package io.landfall.local.system;
 
 import io.landfall.deployer.Release;
 import io.landfall.deployer.terminal.Refusal;
+import io.landfall.local.process.ClassArchives;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,17 @@ public record Home(Path root) {
     /** Options of the virtual machine by which Spark exposes its metrics, as a file that {@code java} reads. */
     public Path sparkMetrics() {
         return root.resolve("deploy/images/report/rootfs/opt/spark/metrics");
+    }
+
+    /** The class archives of its processes. They are in the folder of the data if the tree is read-only. */
+    public ClassArchives classArchives(Path var) {
+        Path target = root.resolve("target");
+        return new ClassArchives((Files.isWritable(target) ? target : var).resolve("class-archives"));
+    }
+
+    /** Which code the optimising compiler leaves out. */
+    Path compilerDirectives() {
+        return root.resolve("deploy/local/compiler-directives.json");
     }
 
     /** How the processes write their logs. */

@@ -38,6 +38,7 @@ final class JobProcesses {
                 .jvm(ProcessDefaults.SMALL)
                 .jvm("@" + settings.home().jdkOpenings("flink"))
                 .jvm(cluster.jobManagerJvm())
+                .jvm(FlinkCluster.TIMER_TICK)
                 .jvm("-Dlog.file=" + table.log("jobmanager"))
                 .environment(settings.forParts())
                 .listens(
@@ -65,6 +66,7 @@ final class JobProcesses {
                 .jvm(ProcessDefaults.WORKER)
                 .jvm("@" + settings.home().jdkOpenings("flink"))
                 .jvm(cluster.taskManagerJvm())
+                .jvm(FlinkCluster.TIMER_TICK, defaults.onlyRowsOptimised())
                 .jvm("-Dlog.file=" + table.log("taskmanager"))
                 .environment(settings.forParts())
                 .listens(settings.port(Setting.PORT_TASKMANAGER_RPC), settings.port(Setting.PORT_TASKMANAGER_DATA))

@@ -31,7 +31,11 @@ public final class LandfallSystem {
     /** Describes the system of these settings. */
     public LandfallSystem(LocalSettings settings) {
         this.settings = settings;
-        this.table = new ProcessTable(settings.var("run"), settings.var("logs"), ProcessDefaults.javaCommand());
+        this.table = new ProcessTable(
+                settings.var("run"),
+                settings.var("logs"),
+                ProcessDefaults.javaCommand(),
+                settings.home().classArchives(settings.var()));
         JsonHttpClient http = JsonHttpClient.forCommands();
         this.connections = new Connections(
                 http,

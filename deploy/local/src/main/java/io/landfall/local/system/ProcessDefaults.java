@@ -24,6 +24,16 @@ final class ProcessDefaults {
     /** For small processes that all bytes pass through: only optimised code has the processor's instructions for checksums. */
     static final List<String> COPIER = optimising("-XX:+UseSerialGC");
 
+    /** Fewer collections at the start, fewer wake-ups and less memory when idle. Not every Java has all of them. */
+    private static final List<String> LIGHT = List.of(
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:+UnlockDiagnosticVMOptions",
+            // At its own address, a class archive is read on demand and shared between processes.
+            "-XX:ArchiveRelocationMode=0",
+            "-XX:MetaspaceSize=128m",
+            "-XX:TrimNativeHeapInterval=10000",
+            "-XX:PerfDataSamplingInterval=10000");
+
     /** Further options for every process. The build sets them for integration tests. */
     static final List<String> EXTRA = Pattern.compile("\\s+")
             .splitAsStream(System.getProperty("landfall.process.options", ""))
@@ -56,6 +66,11 @@ final class ProcessDefaults {
                 "-XX:Tier4BackEdgeThreshold=100000");
     }
 
+    /** Keeps the optimising compiler from code that no row passes through. */
+    String onlyRowsOptimised() {
+        return "-XX:CompilerDirectivesFile=" + settings.home().compilerDirectives();
+    }
+
     /** The virtual machine that runs this code. */
     static String javaCommand() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -71,6 +86,7 @@ final class ProcessDefaults {
         return ProcessSpec.named(name, title)
                 .folder(folder(name))
                 .environment(inherited())
+                .jvm(LIGHT)
                 .jvm(EXTRA)
                 .jvm(
                         "-XX:+ExitOnOutOfMemoryError",
@@ -100,6 +116,7 @@ final class ProcessDefaults {
     HdfsStorage hdfsStorage() {
         return new HdfsStorage(
                 settings.var("hdfs"),
+                Integer.getInteger(HdfsStorage.METRICS_PERIOD, settings.exposesMetrics() ? 1 : 30),
                 new HdfsStorage.Ports(
                         settings.nameNodePort().port(),
                         settings.port(Setting.PORT_WEBHDFS).port(),

@@ -37,11 +37,12 @@ final class ServiceProcesses {
         return metrics.agent(defaults.process("report", "Report service"), "report", Setting.PORT_REPORT_METRICS)
                 .jars(settings.home().lib("report"))
                 .main("io.landfall.report.ReportService")
-                // Halves what Spark's start costs; reports of many million rows take longer.
-                .jvm(ProcessDefaults.WORKER)
+                // Unlike the parallel collector, the serial one returns memory after a report.
+                .jvm(ProcessDefaults.COPIER)
+                .jvm(defaults.onlyRowsOptimised())
                 .jvm("@" + settings.home().jdkOpenings("report"))
                 .jvm("@" + settings.home().sparkMetrics())
-                .jvm("-Xms128m", "-Xmx1g")
+                .jvm("-Xms192m", "-Xmn80m", "-Xmx1g", "-XX:-ShrinkHeapInSteps", "-XX:MaxHeapFreeRatio=40")
                 .environment(settings.forParts())
                 .prepare(() -> defaults.hdfsStorage().writeClientConfiguration(defaults.folder("report")))
                 .listens(settings.port(Setting.SPARK_UI_PORT));
@@ -53,7 +54,7 @@ final class ServiceProcesses {
                 .jars(settings.home().lib("publish"))
                 .main("io.landfall.publish.PublishMain")
                 .jvm(ProcessDefaults.COPIER)
-                .jvm("-Xms16m", "-Xmx128m")
+                .jvm("-Xms16m", "-Xmx128m", defaults.onlyRowsOptimised())
                 .environment(settings.forPublisher())
                 .prepare(settings::writeSecrets);
         return settings.hasOwnRows()
@@ -67,7 +68,7 @@ final class ServiceProcesses {
                 .jars(settings.home().lib("collect"))
                 .main("io.landfall.collect.CollectMain")
                 .jvm(ProcessDefaults.COPIER)
-                .jvm("-Xms16m", "-Xmx512m")
+                .jvm("-Xms16m", "-Xmx512m", defaults.onlyRowsOptimised())
                 .environment(settings.forCollector())
                 .jvm("-Dlandfall.windowJob=" + windowJob())
                 .prepare(() -> {

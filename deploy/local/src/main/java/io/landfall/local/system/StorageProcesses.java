@@ -118,6 +118,7 @@ final class StorageProcesses {
                 .jars(settings.home().lib("hdfs"))
                 .main(HdfsStorage.DATA_NODE)
                 .jvm(ProcessDefaults.COPIER)
+                .jvm(defaults.onlyRowsOptimised())
                 .jvm("-Xms64m", "-Xmx256m")
                 .listens(
                         settings.port(Setting.PORT_DATANODE),

@@ -177,6 +177,7 @@ class ProcessTableTest {
         return new ProcessTable(
                 folder.resolve("run"),
                 folder.resolve("logs"),
-                Path.of(System.getProperty("java.home"), "bin/java").toString());
+                Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                new ClassArchives(folder.resolve("archives")));
     }
 }

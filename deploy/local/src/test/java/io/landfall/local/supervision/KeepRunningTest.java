@@ -7,6 +7,7 @@ import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.message.Message;
+import io.landfall.local.process.ClassArchives;
 import io.landfall.local.process.ProcessSpec;
 import io.landfall.local.process.ProcessTable;
 import io.landfall.local.process.Program;
@@ -53,7 +54,8 @@ class KeepRunningTest {
 
     @BeforeEach
     void open() throws IOException {
-        table = new ProcessTable(folder.resolve("run"), folder.resolve("logs"), "java");
+        table = new ProcessTable(
+                folder.resolve("run"), folder.resolve("logs"), "java", new ClassArchives(folder.resolve("archives")));
         files = new AlarmFiles(folder.resolve("alarms"));
         alarms = new Alarms(files, log::add);
     }
