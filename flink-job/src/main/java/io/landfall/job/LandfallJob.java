@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.Configuration;
+import org.apache.flink.configuration.PipelineOptions;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
 /** Wires the job: settings from the environment, connectors, the graph, execute. */
@@ -92,6 +93,8 @@ public final class LandfallJob {
     static Configuration configuration(JobSettings job, Duration checkpointInterval) {
         Configuration configuration = FlinkOptions.of(NAME, job.path("flink/checkpoints"), checkpointInterval);
         configuration.set(CheckpointingOptions.SAVEPOINT_DIRECTORY, job.path("flink/savepoints"));
+        // No source has watermarks, so none needs a timer for them.
+        configuration.set(PipelineOptions.AUTO_WATERMARK_INTERVAL, Duration.ZERO);
         return configuration;
     }
 }

@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.apache.flink.api.connector.source.SourceEvent;
 import org.apache.flink.api.connector.source.SplitEnumerator;
 import org.apache.flink.api.connector.source.SplitEnumeratorContext;
 import org.apache.flink.util.FlinkRuntimeException;
@@ -26,8 +28,13 @@ import org.jspecify.annotations.Nullable;
  * queue; what was taken before the pause goes on.
  */
 final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
-    /** A landed file waits no longer than this to be seen; a look costs the NameNode two or three questions. */
+    /** Between two listings while there is work. Each costs the NameNode two requests a dataset. */
     private static final long LOOK_MILLIS = 200;
+
+    /** A queue that was empty for so long is listed only when landing signals a unit, and after {@link #IDLE_LOOK_NANOS}. */
+    private static final long IDLE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final long IDLE_LOOK_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** Looks take at most one part in so many of the time: a long queue is listed less often. */
     private static final int REST = 4;
@@ -44,10 +51,11 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
     private final Set<String> taken;
     private final QueueMetrics metrics;
     private volatile Set<String> takenForScan;
+    private volatile long lastWork = System.nanoTime();
     private volatile @Nullable LandedFiles landedFiles;
 
     /** The look that goes on, known to the one thread that looks. */
-    private long lookBegan;
+    private long lookBegan = System.nanoTime();
 
     private long nextLook = System.nanoTime();
     private int handful;
@@ -78,13 +86,16 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
     private Optional<Look> lookIfDue() throws IOException {
         if (unread.isEmpty()) {
             long now = System.nanoTime();
-            if (now < nextLook) {
+            if (now < nextLook || (now - lastWork > IDLE_AFTER_NANOS && now - lookBegan < IDLE_LOOK_NANOS)) {
                 return Optional.empty();
             }
             lookBegan = now;
             handful = FIRST_HANDFUL;
             Set<String> known = takenForScan;
             pointers = landed().queue();
+            if (!pointers.isEmpty()) {
+                lastWork = now;
+            }
             pointers.stream().filter(pointer -> !known.contains(pointer.path())).forEach(unread::add);
         }
         Map<String, QueuedUnit> fresh = readHandful();
@@ -154,12 +165,19 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
     }
 
     @Override
+    public void handleSourceEvent(int subtask, SourceEvent queued) {
+        lastWork = System.nanoTime();
+        context.callAsync(this::lookIfDue, this::take);
+    }
+
+    @Override
     public void addSplitsBack(List<RangeSplit> splits, int subtask) {
         pending.addBack(splits, subtask);
     }
 
     @Override
     public void addReader(int subtask) {
+        lastWork = System.nanoTime(); // signals are lost while no reader runs
         pending.begin(subtask); // readers ask when they have nothing to do
     }
 

@@ -49,7 +49,8 @@ public final class RawSource
 
     @Override
     public SourceReader<SliceBatch, RangeSplit> createReader(SourceReaderContext context) {
-        return new FileSourceReader<>(context, new RangeFormat(settings), context.getConfiguration());
+        return new SignallingReader(
+                new FileSourceReader<>(context, new RangeFormat(settings), context.getConfiguration()), context);
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.landfall.job.event.LedgerEvents;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.QueuePointer;
+import io.landfall.job.landing.QueueSignal;
 import io.landfall.job.landing.copy.AllInputs;
 import io.landfall.job.landing.copy.CopiedFile;
 import io.landfall.job.landing.copy.CopyFile;
@@ -257,6 +258,7 @@ public final class LandUnit {
         }
         QueuePointer pointer = new QueuePointer(Layout.manifest(manifest.unit(), manifest.date()));
         hdfs.write(Layout.queue(manifest.unit()), Json.bytes(pointer));
+        QueueSignal.raise();
         if (hdfs.exists(Layout.ledger(manifest.unit()))) {
             // sealed while it was landed a second time: a pointer behind the seal would stand in the queue for ever
             ledger.leaveQueue(
