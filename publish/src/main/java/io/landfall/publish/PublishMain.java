@@ -9,6 +9,7 @@ import io.landfall.contract.settings.Settings;
 import io.landfall.publish.cassandra.CassandraTarget;
 import io.landfall.publish.folder.FolderTarget;
 import io.landfall.publish.ledger.LagNotes;
+import io.landfall.publish.ledger.LedgerWatch;
 import io.landfall.publish.ledger.PublishLedger;
 import io.landfall.publish.ledger.PublishMXBean;
 import io.landfall.publish.ledger.TargetLoop;
@@ -47,10 +48,12 @@ public final class PublishMain {
     static List<Thread> threads(Settings settings) throws JMException {
         Map<Message, TargetLoop> loops = new LinkedHashMap<>();
         List<Thread> threads = new ArrayList<>();
+        WebHdfs hdfs = hdfs(settings);
+        LedgerWatch watch = new LedgerWatch(hdfs);
         for (TargetType type : TARGETS) {
             Optional<TargetType.Opener> opener = type.opener().apply(settings);
             if (opener.isPresent()) {
-                TargetLoop loop = new TargetLoop(type.name(), new PublishLedger(hdfs(settings)), opener.get());
+                TargetLoop loop = new TargetLoop(type.name(), new PublishLedger(hdfs(settings)), watch, opener.get());
                 loops.put(type.title(), loop);
                 threads.add(new Thread(loop, type.name()));
             }
@@ -59,7 +62,8 @@ public final class PublishMain {
             ManagementFactory.getPlatformMBeanServer()
                     .registerMBean(metrics, new ObjectName("io.landfall:type=Publish_" + type.name()));
         }
-        threads.add(new Thread(new LagNotes(hdfs(settings), loops), "notes"));
+        threads.add(new Thread(watch, "watch"));
+        threads.add(new Thread(new LagNotes(hdfs, loops), "notes"));
         return threads;
     }
 

@@ -24,7 +24,7 @@ class PublishMainTest {
                     "LANDFALL_HDFS",
                     "hdfs://" + files.address().getAuthority() + "/landfall"));
 
-            assertThat(PublishMain.threads(settings)).map(Thread::getName).containsExactly("files", "notes");
+            assertThat(PublishMain.threads(settings)).map(Thread::getName).containsExactly("files", "watch", "notes");
         }
         for (String target : List.of("database", "cassandra")) {
             ObjectName bean = new ObjectName("io.landfall:type=Publish_" + target);

@@ -173,6 +173,11 @@ public final class Hdfs implements ContractFiles {
         return names;
     }
 
+    /** Sets the modification time of a file or folder. */
+    public void touch(String below, Instant time) throws IOException {
+        files.setTimes(path(below), time.toEpochMilli(), -1);
+    }
+
     /** Opens a file. */
     public FSDataInputStream open(String below) throws IOException {
         return files.open(path(below));

@@ -69,6 +69,11 @@ public final class PublishLedger {
         return problems.values().stream().flatMap(List::stream).toList();
     }
 
+    /** Whether the target has postponed work that is due now. Does not ask HDFS. */
+    boolean isDue(Target target) {
+        return looks.keySet().stream().anyMatch(target::isDue);
+    }
+
     /** Publishes whatever is due; returns the number of units that the target took whole. */
     public int round(Target target) throws IOException, InterruptedException, SQLException {
         if (datasets.refresh()) {

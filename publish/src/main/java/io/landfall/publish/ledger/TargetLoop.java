@@ -17,17 +17,20 @@ public final class TargetLoop implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(TargetLoop.class);
     private static final long PAUSE_MILLIS = 1_000;
     private static final long IDLE_STEP_MILLIS = 50;
+    private static final int MAX_IDLE_PAUSES = 30;
     private static final long LONGEST_PAUSE_MILLIS = 30_000;
     private static final double MAX_NORMAL_LAG_SECONDS = 120;
 
     private final String name;
     private final PublishLedger ledger;
+    private final LedgerWatch watch;
     private final TargetType.Opener opener;
     private volatile Instant completeAt = SteadyTime.now();
     private volatile String obstacle = "";
     private volatile boolean complete;
 
-    public TargetLoop(String name, PublishLedger ledger, TargetType.Opener opener) {
+    public TargetLoop(String name, PublishLedger ledger, LedgerWatch watch, TargetType.Opener opener) {
+        this.watch = watch;
         this.name = name;
         this.ledger = ledger;
         this.opener = opener;
@@ -67,6 +70,7 @@ public final class TargetLoop implements Runnable {
                     LOG.info("{}: ready, into {}", name, target);
                     long idle = PAUSE_MILLIS;
                     while (true) {
+                        long seen = watch.changes();
                         int units = ledger.round(target);
                         completeAt = SteadyTime.now();
                         complete = true;
@@ -74,7 +78,11 @@ public final class TargetLoop implements Runnable {
                         pause = PAUSE_MILLIS;
                         // More units are likely soon after one.
                         idle = units > 0 ? 0 : Math.min(idle + IDLE_STEP_MILLIS, PAUSE_MILLIS);
-                        Thread.sleep(idle);
+                        if (idle < PAUSE_MILLIS) {
+                            Thread.sleep(idle);
+                        } else {
+                            awaitWork(seen, target);
+                        }
                     }
                 } catch (IOException | SQLException | RuntimeException e) {
                     // Once it is reported, it stays: errors vary in their details, and each change is sent to the chat.
@@ -88,6 +96,16 @@ public final class TargetLoop implements Runnable {
             }
         } catch (InterruptedException e) {
             LOG.info("{}: ended", name);
+        }
+    }
+
+    /** Also ends without a change: rows expire, and a job of release 1.0 does not mark the units of many files. */
+    private void awaitWork(long seen, Target target) throws InterruptedException {
+        for (int pauses = 0; pauses < MAX_IDLE_PAUSES; pauses++) {
+            if (watch.awaitChange(seen, PAUSE_MILLIS) || ledger.isDue(target)) {
+                return;
+            }
+            completeAt = SteadyTime.now();
         }
     }
 }

@@ -48,6 +48,7 @@ public final class WriteLedger {
         boolean written = hdfs.writeNew(Layout.ledger(unit), Ledger.lines(entries));
         if (written && unit.isOfMany()) {
             history.sealed(unit, entries);
+            hdfs.touch(Layout.ledger(unit.dataset()), now); // an idle publisher watches only this folder
         }
         List<LedgerEntry> stands = written
                 ? entries

@@ -1,0 +1,75 @@
+package io.landfall.publish.ledger;
+
+import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.layout.Layout;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Notices new ledger entries and contracts for all targets together, with about one request a second however many datasets there are. */
+public final class LedgerWatch implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(LedgerWatch.class);
+    private static final long PAUSE_MILLIS = 1_000;
+    private static final int CONTRACTS_EVERY = 5;
+
+    private final WebHdfs hdfs;
+    private List<WebHdfs.Entry> folders = List.of();
+    private Optional<Instant> contracts = Optional.empty();
+    private long checks;
+    private long changes;
+
+    public LedgerWatch(WebHdfs hdfs) {
+        this.hdfs = hdfs;
+    }
+
+    @Override
+    public void run() {
+        try {
+            while (true) {
+                check();
+                Thread.sleep(PAUSE_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            LOG.debug("ended");
+        }
+    }
+
+    void check() throws InterruptedException {
+        try {
+            List<WebHdfs.Entry> listed = hdfs.list(Layout.LEDGER);
+            Optional<Instant> applied =
+                    checks++ % CONTRACTS_EVERY == 0 ? hdfs.modified(Layout.CONTRACT_SETS) : contracts;
+            if (!listed.equals(folders) || !applied.equals(contracts)) {
+                folders = listed;
+                contracts = applied;
+                signal();
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("HDFS does not answer", e);
+            signal(); // each target then meets the failure and reports it
+        }
+    }
+
+    private synchronized void signal() {
+        changes++;
+        notifyAll();
+    }
+
+    /** How many changes it has noticed. */
+    synchronized long changes() {
+        return changes;
+    }
+
+    /** Waits for a change after so many; returns whether there is one. */
+    synchronized boolean awaitChange(long seen, long millis) throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        while (changes == seen && deadline - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+        }
+        return changes != seen;
+    }
+}
