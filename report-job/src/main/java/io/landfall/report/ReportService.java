@@ -60,8 +60,9 @@ public final class ReportService {
         long start = System.nanoTime();
         try (spark;
                 job) {
-            new WarmUpReport(spark, settings.uri(Setting.HDFS), settings.path(Setting.REPORTS)).run();
-            // After the warm-up, so that a stop does not wait for it.
+            WarmUpReport warmUp = new WarmUpReport(spark, settings.uri(Setting.HDFS), settings.path(Setting.REPORTS));
+            warmUp.startSpark();
+            // After Spark's start, so that a stop does not wait for it.
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(service, ended), "stop"));
             if (LibreOffice.installed().isEmpty()) {
                 LOG.warn("reports have no PDF: {}", LibreOffice.REMEDY);
@@ -73,7 +74,7 @@ public final class ReportService {
                     settings.uri(Setting.HDFS),
                     settings.text(Setting.SPARK_MASTER),
                     settings.path(Setting.OUTBOX));
-            service.run();
+            service.run(new BetweenReports(spark::uses, warmUp::run, System::gc));
         } finally {
             ended.countDown();
         }

@@ -45,6 +45,15 @@ final class WarmUpReport {
         this.forms = forms;
     }
 
+    /** The part that every first report needs. */
+    void startSpark() {
+        try {
+            spark.session();
+        } catch (Exception e) { // also undeclared ones; each report tries again
+            LOG.warn("the first report will take longer: {}", e.getMessage());
+        }
+    }
+
     void run() {
         try {
             FormFolder form = FormFolder.read(forms, FORM);

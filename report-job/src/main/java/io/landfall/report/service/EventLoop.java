@@ -47,6 +47,12 @@ public final class EventLoop {
     private static final CommandReader COMMANDS = new CommandReader(StageEvent.REPORT_JOB);
     private static final String GROUP = "landfall-report";
     private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration IDLE_POLL = Duration.ofSeconds(1);
+    private static final int POLLS_UNTIL_IDLE = 5;
+
+    /** The broker answers at once when an event arrives; a shutdown waits so long. */
+    private static final String FETCH_WAIT_MILLIS = "2000";
+
     private static final String NOTICE_NEW_TOPICS_MILLIS = "5000";
 
     /** Shorter than the process's shutdown timeout. */
@@ -79,6 +85,8 @@ public final class EventLoop {
                                 "earliest",
                                 ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
                                 false,
+                                ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
+                                FETCH_WAIT_MILLIS,
                                 ConsumerConfig.MAX_POLL_RECORDS_CONFIG,
                                 1,
                                 ConsumerConfig.METADATA_MAX_AGE_CONFIG,
@@ -90,16 +98,21 @@ public final class EventLoop {
                 handler);
     }
 
-    /** Processes events until {@link #close}. */
-    void run() {
+    /** Processes events until {@link #close}. Runs a task after the start and after each series of events, when no further event has arrived for some seconds. */
+    void run(Runnable whenIdle) {
         ExecutorService worker = Executors.newSingleThreadExecutor(task -> new Thread(task, "report"));
         try (consumer) {
             consumer.subscribe(
                     List.of(EventType.FILE_SEALED.topic(), EventType.FILE_WITHDRAWN.topic(), EventType.COMMAND.topic()),
                     new Assignment());
+            long polls = 0;
             while (running.get()) {
-                for (ConsumerRecord<String, byte[]> record : consumer.poll(POLL)) {
+                for (ConsumerRecord<String, byte[]> record : consumer.poll(IDLE_POLL)) {
                     serve(record, worker);
+                    polls = 0;
+                }
+                if (!consumer.assignment().isEmpty() && ++polls == POLLS_UNTIL_IDLE) {
+                    worker.execute(whenIdle);
                 }
             }
         } finally {

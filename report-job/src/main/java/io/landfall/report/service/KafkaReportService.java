@@ -21,10 +21,10 @@ public final class KafkaReportService implements AutoCloseable {
                         job::run, job::check, job::remove, job::outdated, contracts, events, clock, FIRST_PAUSE));
     }
 
-    /** Processes events until {@link #close}. */
-    public void run() {
+    /** Processes events until {@link #close}, and runs a task in each pause between them. */
+    public void run(Runnable whenIdle) {
         try (events) {
-            loop.run();
+            loop.run(whenIdle);
         }
     }
 

@@ -10,6 +10,7 @@ public final class SharedSparkSession implements AutoCloseable {
     private static final String FEW_PARTITIONS = "2";
 
     private final SparkConf configuration;
+    private long uses;
 
     /**
      * Describes the session; it starts with the first call.
@@ -52,10 +53,16 @@ public final class SharedSparkSession implements AutoCloseable {
      * a plain SparkConf.
      */
     public synchronized SparkSession session() {
+        uses++;
         if (!isRunning()) {
             SparkContext.getOrCreate(configuration);
         }
         return SparkSession.builder().config(configuration).getOrCreate();
+    }
+
+    /** How often the session was asked for. */
+    public synchronized long uses() {
+        return uses;
     }
 
     /** Whether a session is running. */

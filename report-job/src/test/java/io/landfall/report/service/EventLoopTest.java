@@ -166,7 +166,7 @@ class EventLoopTest {
         EventLoop loop = EventLoop.onKafka(broker.address(), desk);
         Thread thread = new Thread(() -> {
             try (events) {
-                loop.run();
+                loop.run(() -> {});
             }
         });
         loops.put(thread, loop);
