@@ -41,6 +41,10 @@ public final class CollectMain {
     private static final String WINDOW = ".window";
 
     private static final long PAUSE_MILLIS = 1_000;
+
+    /** While no contract has a source. */
+    private static final long IDLE_PAUSE_MILLIS = 3_000;
+
     private static final Duration LONGEST_ANSWER = Duration.ofMinutes(2);
 
     private final WebHdfsFiles files;
@@ -98,7 +102,7 @@ public final class CollectMain {
             } catch (IOException | RuntimeException e) {
                 LOG.info("can't look for new contracts: {}", e.toString());
             }
-            Thread.sleep(PAUSE_MILLIS);
+            Thread.sleep(running.isEmpty() ? IDLE_PAUSE_MILLIS : PAUSE_MILLIS);
         }
     }
 

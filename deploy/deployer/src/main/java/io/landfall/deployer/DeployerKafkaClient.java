@@ -53,6 +53,9 @@ final class DeployerKafkaClient implements AutoCloseable {
                         Map.of(
                                 ConsumerConfig.GROUP_ID_CONFIG,
                                 GROUP,
+                                // The broker answers at once when a command arrives.
+                                ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
+                                5_000,
                                 ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
                                 false,
                                 // A new group does not repeat old commands.

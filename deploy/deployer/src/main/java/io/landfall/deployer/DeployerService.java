@@ -30,7 +30,9 @@ final class DeployerService {
     private static final Duration POLL = Duration.ofMillis(100);
 
     /** While the job runs; a command ends the wait at once. */
-    private static final Duration IDLE_POLL = Duration.ofSeconds(1);
+    private static final Duration IDLE_POLL = Duration.ofSeconds(5);
+
+    private static final Duration MIGRATION_POLL = Duration.ofSeconds(1);
 
     private static final int REPEATED = 50;
 
@@ -86,7 +88,7 @@ final class DeployerService {
         if (migration.isPending(log.read())) {
             deploying = true;
             migration.advance(own.jar());
-            Thread.sleep(IDLE_POLL.toMillis());
+            Thread.sleep(MIGRATION_POLL.toMillis());
             return;
         }
         if (log.last().filter(LegacyMigration::isLegacy).isPresent()) {

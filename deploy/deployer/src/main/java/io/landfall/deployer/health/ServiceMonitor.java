@@ -35,6 +35,9 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
     private static final Logger LOG = LoggerFactory.getLogger(ServiceMonitor.class);
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
 
+    /** While all services run, only the disk is checked each time: the other alarms take minutes anyway. */
+    private static final int FULL_CHECK_EVERY = 4;
+
     /** After a longer pause the watch itself was away, and can't say how long anything has been so. */
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
@@ -44,6 +47,7 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
     private static final String BOT = "bot";
     private static final String HDFS = "hdfs";
     private static final String CERTIFICATE = "certificate";
+    private static final String DISK = "disk";
     private static final String SPACE = "space";
     private static final String PUBLISH = "publish";
     private static final String COLLECT = "collect";
@@ -53,6 +57,7 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
     private final WebHdfs hdfs;
     private final ServiceStates known;
     private final ConsumerGroups groups;
+    private final DiskSpace disk;
     private final Map<String, HealthCheck> checks = new TreeMap<>();
     private final BooleanSupplier deploying;
     private final Publisher publisher;
@@ -89,7 +94,8 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
         this.known = new ServiceStates(bootstrapServers);
         this.groups = new ConsumerGroups(bootstrapServers);
         checks.put(HDFS, new HdfsMode(hdfs));
-        checks.put("disk", new DiskSpace(hdfs));
+        this.disk = new DiskSpace(hdfs);
+        checks.put(DISK, disk);
         checks.put(SPACE, new DatasetSpace(hdfs));
         checks.put(PUBLISH, new ServiceNotes(hdfs, Layout.UNPUBLISHED, Message.of("service.publish.running")));
         checks.put(COLLECT, new ServiceNotes(hdfs, Layout.UNCOLLECTED, Message.of("service.collect.running")));
@@ -104,9 +110,13 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
     public void run() {
         try {
             ManagementFactory.getPlatformMBeanServer().registerMBean(this, new ObjectName(BEAN));
-            while (true) {
+            for (long turn = 0; true; turn++) {
                 try {
-                    look();
+                    if (turn % FULL_CHECK_EVERY == 0 || !known.allRun()) {
+                        look();
+                    } else {
+                        checkDisk();
+                    }
                     trouble = "";
                 } catch (IOException | KafkaException e) {
                     logOnce(String.valueOf(e.getMessage()));
@@ -139,6 +149,11 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
                 publish(reader.getKey(), finding.get(), now);
             }
         }
+    }
+
+    private void checkDisk() throws IOException, InterruptedException {
+        known.read();
+        carryOut(DISK, disk, clock.instant());
     }
 
     private void forget() {

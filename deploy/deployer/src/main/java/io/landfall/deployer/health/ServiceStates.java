@@ -56,6 +56,11 @@ public final class ServiceStates implements AutoCloseable {
         return finding.differsFrom(state(finding.service()), known == null ? "" : known.detail());
     }
 
+    /** Whether no service had a problem, by what was read last. */
+    boolean allRun() {
+        return newest.values().stream().allMatch(known -> known.state() == ServiceState.RUNNING);
+    }
+
     /** The state of one, by what was read last; running if nothing was ever published. */
     ServiceState state(String service) {
         return Optional.ofNullable(newest.get(service)).map(KnownState::state).orElse(ServiceState.RUNNING);
