@@ -1,11 +1,13 @@
 package io.landfall.bench;
 
+import io.landfall.bench.light.LightCommand;
 import io.landfall.bench.publish.PublishCommand;
 import io.landfall.bench.report.ReportBenchmark;
 import io.landfall.bench.scale.ScaleCommand;
 import io.landfall.bench.topic.TopicCommand;
 import io.landfall.bench.topic.WindowsCommand;
 import io.landfall.deployer.terminal.Terminal;
+import io.landfall.local.hdfs.HdfsStorage;
 import io.landfall.local.system.Home;
 import java.nio.file.Path;
 import picocli.CommandLine;
@@ -22,11 +24,13 @@ public final class Main {
     }
 
     static int run(Home home, Terminal terminal, String... arguments) {
+        System.setProperty(HdfsStorage.METRICS_PERIOD, "1");
         return line(home, terminal).execute(arguments);
     }
 
     static CommandLine line(Home home, Terminal terminal) {
         return new CommandLine(new BenchCommand(home, terminal))
+                .addSubcommand(new LightCommand(home, terminal))
                 .addSubcommand(new PublishCommand(home, terminal))
                 .addSubcommand(new ReportBenchmark(home, terminal))
                 .addSubcommand(new ScaleCommand(home, terminal))

@@ -1,0 +1,43 @@
+package io.landfall.bench.light;
+
+import io.landfall.bench.result.Spread;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The figures of all turns: the median and range of each installation, and the ratio of the first to the second. */
+final class LightTable {
+    private final Map<String, Map<Integer, List<Double>>> figures = new LinkedHashMap<>();
+
+    void add(int installation, Map<String, Double> turn) {
+        turn.forEach((name, value) -> figures.computeIfAbsent(name, any -> new TreeMap<>())
+                .computeIfAbsent(installation, any -> new ArrayList<>())
+                .add(value));
+    }
+
+    static String line(Map<String, Double> turn) {
+        return turn.entrySet().stream()
+                .map(figure -> String.format(Locale.ROOT, "%s %.1f", figure.getKey(), figure.getValue()))
+                .collect(Collectors.joining("; "));
+    }
+
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        figures.forEach((name, installations) -> {
+            List<Spread> spreads =
+                    installations.values().stream().map(Spread::of).toList();
+            String values = spreads.stream()
+                    .map(one -> String.format(Locale.ROOT, "%.1f (%.1f–%.1f)", one.median(), one.least(), one.most()))
+                    .collect(Collectors.joining(" beside "));
+            String ratio = spreads.size() < 2
+                    ? ""
+                    : String.format(Locale.ROOT, " = %.2f ×", spreads.get(0).times(spreads.get(1)));
+            lines.add("%-28s %s%s".formatted(name, values, ratio));
+        });
+        return lines;
+    }
+}
