@@ -20,6 +20,6 @@ formats:
   change: "+#,##0.0;−#,##0.0"
 
 charts:
-  months: {kind: columns, data: sums_by_month, x: name, y: total, yTitle: "{{sums.name}}", height: 5}
-  days: {kind: columns, data: sums_by_day, x: name, y: total, xTitle: {en: Day, ru: Число месяца}, yTitle: "{{sums.name}}", height: 5}
-  categories: {kind: columns, data: first_categories, x: name, y: total, yTitle: "{{sums.name}}", height: 5}
+  months: {kind: columns, data: sums_by_month, x: name, y: total, names: {total: {en: Total, ru: Итого}}, yTitle: "{{sums.name}}", height: 5}
+  days: {kind: columns, data: sums_by_day, x: name, y: total, names: {total: {en: Total, ru: Итого}}, xTitle: {en: Day, ru: Число месяца}, yTitle: "{{sums.name}}", height: 5}
+  categories: {kind: columns, data: first_categories, x: name, y: total, names: {total: {en: Total, ru: Итого}}, yTitle: "{{sums.name}}", height: 5}

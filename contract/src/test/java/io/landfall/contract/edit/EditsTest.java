@@ -3,10 +3,12 @@ package io.landfall.contract.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.message.Message;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +75,32 @@ class EditsTest {
                 .isEqualTo(words);
         assertThat(after).asString(StandardCharsets.UTF_8).contains("# Kept by the office", "# 1 to 40");
         assertThat(edited(after, edits)).isEqualTo(after);
+    }
+
+    @Test
+    void addsUpTheChosenColumnsAsLongAsTheyAreNumbers() {
+        ContractEditor editor = new ContractEditor("""
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: sales
+                version: 1.0.0
+                status: active
+                schema:
+                  - name: rows
+                    properties:
+                      - {name: boxes, logicalType: integer}
+                      - {name: amount, logicalType: number}
+                """.getBytes(StandardCharsets.UTF_8));
+        Edits.apply(List.of(Edit.of("", Attribute.SUMS, List.of("boxes", "amount"))), editor);
+        assertThat(editor.contract().overview().sums()).containsExactly("amount", "boxes");
+        Edits.apply(
+                List.of(Edit.of("boxes", Attribute.TYPE, "string"), Edit.of("", Attribute.CATEGORY, "boxes")), editor);
+        assertThat(editor.contract().overview())
+                .isEqualTo(new OverviewColumns(Optional.empty(), List.of("amount"), Optional.of("boxes")));
+        Edits.apply(
+                List.of(Edit.of("", Attribute.SUMS, List.of()), Edit.of("", Attribute.REPORT_LANGUAGE, "ru")), editor);
+        assertThat(editor.contract().overview().sums()).isEmpty();
+        assertThat(editor.contract().report().orElseThrow().language()).contains("ru");
     }
 
     @Test

@@ -295,8 +295,11 @@ final class ChartRenderer {
         }
         CategoryAxis names = new CategoryAxis(chart.xTitle());
         look(names);
-        names.setMaximumCategoryLabelWidthRatio(MOST_LABELS);
+
         int stride = (chart.categories().size() + MOST_LABELS - 1) / MOST_LABELS;
+        // A label may also take the gap beside its column, and the places of the hidden labels.
+        names.setMaximumCategoryLabelWidthRatio(1.3f * stride);
+        names.setMaximumCategoryLabelLines(3);
         for (int at = 0; at < chart.categories().size(); at++) {
             if (at % stride != 0) {
                 names.setTickLabelPaint(name(chart.categories().get(at), at), new Color(0, true));

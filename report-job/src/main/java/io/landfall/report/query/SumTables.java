@@ -131,7 +131,7 @@ final class SumTables {
         List<Group> groups = senders().entrySet().stream()
                 .map(sender -> group(sender.getKey(), sender.getValue()))
                 .toList();
-        return ranked(groups, groups.size());
+        return groups.size() < 2 ? List.of() : ranked(groups, groups.size());
     }
 
     /** Nothing if another table says the same. */

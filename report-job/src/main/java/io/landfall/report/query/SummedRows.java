@@ -16,6 +16,8 @@ import static org.apache.spark.sql.functions.when;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.form.FormCheck;
+import io.landfall.contract.form.FormFile;
 import io.landfall.report.curated.CuratedRows;
 import io.landfall.report.curated.TimeColumn;
 import java.math.BigDecimal;
@@ -60,6 +62,7 @@ final class SummedRows {
                 .flatMap(name -> stored(name).stream())
                 .toList();
         this.day = source.column(ReportRows.TIME)
+                .filter(time -> FormCheck.fits(FormFile.Kind.TIME, time.type()))
                 .map(time -> new TimeColumn(time.name(), time.type()).day())
                 .orElse(lit(null).cast("date"));
         this.from = source.extent().from().filter(any -> source.hasTime());
