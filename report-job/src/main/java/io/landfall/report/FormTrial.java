@@ -60,7 +60,8 @@ final class FormTrial {
         }
     }
 
-    private Findings run(org.apache.hadoop.fs.Path root) throws IOException {
+    /** Writes the made-up rows below a folder that all of Spark's workers can read. */
+    Findings run(org.apache.hadoop.fs.Path root) throws IOException {
         ReportSource sample = source(List.of(SampleFile.write(spark, root, contract, assumed.values())));
         FormQueries queries = new FormQueries(spark, root, sample);
         FormQueries withoutRows = new FormQueries(spark, root, source(List.of()));

@@ -63,6 +63,12 @@ public final class ReportMain implements Callable<Integer> {
             description = "Report of one sealed generation of a file, such as 65100b4b2398c030-g1.")
     private Optional<String> file = Optional.empty();
 
+    @Option(
+            names = "--form",
+            paramLabel = "<name>",
+            description = "Another form than the contract's, also one that was saved on the page.")
+    private Optional<String> form = Optional.empty();
+
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -119,11 +125,14 @@ public final class ReportMain implements Callable<Integer> {
 
     private ReportScope request() {
         String name = dataset.orElseThrow(() -> new ParameterException(line(), "--dataset is missing"));
+        if (file.isPresent() && form.isPresent()) {
+            throw new ParameterException(line(), "--form does not go with --file; use --files <name>");
+        }
         if (file.isPresent()) {
             return new ReportScope.FileReport(file(name, file.get()));
         }
         return new ReportScope.PeriodReport(
-                name, new Extent(from, to, files, 1), "cli-" + Instant.now().toEpochMilli());
+                name, new Extent(from, to, files, 1), "cli-" + Instant.now().toEpochMilli(), form);
     }
 
     private FileRef file(String name, String key) {

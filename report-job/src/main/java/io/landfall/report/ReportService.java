@@ -54,8 +54,17 @@ public final class ReportService {
         SharedSparkSession spark = spark(settings);
         Contracts contracts = contracts(settings);
         ReportJob job = job(settings, spark, contracts);
-        KafkaReportService service =
-                new KafkaReportService(settings.text(Setting.KAFKA), job, contracts, Clock.systemUTC());
+        KafkaReportService service = new KafkaReportService(
+                settings.text(Setting.KAFKA),
+                job,
+                new SaveForms(
+                        spark,
+                        settings.uri(Setting.HDFS),
+                        contracts,
+                        settings.path(Setting.REPORTS),
+                        Clock.systemUTC()),
+                contracts,
+                Clock.systemUTC());
         CountDownLatch ended = new CountDownLatch(1);
         long start = System.nanoTime();
         try (spark;

@@ -73,6 +73,14 @@ public record Argument<T>(String key, Message meaning, String form, Function<Str
     public static final Argument<Long> UNTIL = count("until", Message.of("argument.until"));
     public static final Argument<String> PERSON = text("person", Message.of("argument.person"), ".{1,200}");
     public static final Argument<Boolean> FIRST = flag("first");
+    public static final Argument<String> FORM =
+            text("form", Message.of("builder.argument.name"), "[a-z][a-z0-9-]{0,63}");
+    public static final Argument<String> PLAN = text("plan", Message.of("builder.argument.plan"), ANY);
+    public static final Argument<String> SCHEDULE = text("schedule", Message.of("builder.argument.schedule"), ANY);
+    public static final Argument<String> UPLOAD = text("upload", Message.of("builder.argument.upload"), ID);
+    public static final Argument<Integer> VERSION =
+            new Argument<>("version", Message.of("builder.argument.version"), "[1-9][0-9]{0,5}", Integer::valueOf);
+    public static final Argument<Boolean> REMOVE = flag("remove");
     public static final Argument<Boolean> DRY_RUN = flag("dryRun");
     public static final Argument<Duration> OLDER = new Argument<>(
             "older",

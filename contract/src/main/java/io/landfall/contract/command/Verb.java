@@ -196,13 +196,24 @@ public enum Verb {
     SAMPLE(JOB, VIEWER, Message.of("verb.sample"), List.of(DATASET, FILE_ID), List.of(), UNRECORDED),
     LAND(JOB, ADMIN, Message.of("verb.land"), List.of(DATASET, LIST), List.of(), UNRECORDED),
     JANITOR(JOB, ADMIN, Message.of("verb.janitor"), List.of(), List.of(DRY_RUN, OLDER), TERMINAL),
-    REPORT(REPORTS, VIEWER, Message.of("verb.report"), List.of(DATASET), List.of(FROM, TO, FILES, REVISED, REVISION)),
+    REPORT(
+            REPORTS,
+            VIEWER,
+            Message.of("verb.report"),
+            List.of(DATASET),
+            List.of(FROM, TO, FILES, REVISED, REVISION, Argument.FORM)),
     ANNOTATE(
             REPORTS,
             SENDER,
             Message.of("form.verb.annotate"),
             List.of(DATASET, FILE_ID, NAME, GENERATION, REVISION, Argument.TEXTS),
             List.of()),
+    FORM(
+            REPORTS,
+            SENDER,
+            Message.of("builder.verb"),
+            List.of(DATASET, Argument.FORM),
+            List.of(Argument.PLAN, Argument.SCHEDULE, Argument.UPLOAD, TITLE, Argument.VERSION, Argument.REMOVE)),
     REDEPLOY(DEPLOYER, ADMIN, Message.of("verb.redeploy"), List.of(), List.of(RELEASE), TERMINAL, CHAT, CONFIRMED),
     ROLLBACK(
             DEPLOYER,

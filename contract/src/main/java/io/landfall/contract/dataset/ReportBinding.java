@@ -1,8 +1,10 @@
 package io.landfall.contract.dataset;
 
 import io.landfall.contract.schedule.Schedule;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The report for a dataset's files ({@code customProperties: landfall.report}).
@@ -25,6 +27,9 @@ public record ReportBinding(
         ReportNames names) {
     /** The form that drafted contracts name for a table. */
     public static final String TABLE_FORM = "table-totals";
+
+    /** The form of datasets whose contract names none. */
+    public static final String QUALITY_FORM = "data-quality";
 
     /**
      * When reports are made by themselves.
@@ -51,6 +56,15 @@ public record ReportBinding(
     public ReportBinding(
             String form, Map<String, String> columns, Map<String, String> options, When when, Optional<String> period) {
         this(form, columns, options, when, period, Optional.empty(), ReportNames.NONE);
+    }
+
+    /** The forms that a dataset's reports have, unless another one is asked for. */
+    public static List<String> formsOf(DatasetContract contract) {
+        return contract.report()
+                .map(report -> Stream.concat(Stream.of(report.form()), report.period().stream())
+                        .distinct()
+                        .toList())
+                .orElse(List.of(QUALITY_FORM));
     }
 
     /** The column for a role of the form, if one is declared. */

@@ -74,7 +74,7 @@ final class DatasetEdits {
                     root,
                     REPORT,
                     root.objectNode()
-                            .put("form", "data-quality")
+                            .put("form", ReportBinding.QUALITY_FORM)
                             .put("onSeal", false)
                             .put("language", language));
         }

@@ -5,10 +5,10 @@ import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.event.EventData.Document;
 import io.landfall.contract.event.EventData.ReportFailed;
 import io.landfall.contract.event.EventData.ReportReady;
-import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFile;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.form.InvalidFormException;
+import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
@@ -17,6 +17,7 @@ import io.landfall.report.job.ReportOutcome.Ready;
 import io.landfall.report.job.ReportOutcome.Refused;
 import io.landfall.report.job.ReportOutcome.Superseded;
 import io.landfall.report.ledger.CountingFiles;
+import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.ledger.SealedParts;
 import io.landfall.report.outbox.Outbox;
 import io.landfall.report.outbox.ReportRecord;
@@ -43,6 +44,7 @@ import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.sql.SparkSession;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates reports: reads the sealed rows, fills the form that the contract declares, and writes the documents to the
@@ -52,8 +54,8 @@ public final class ReportJob implements AutoCloseable {
     private static final String NO_FORM = "report";
 
     /** For datasets whose contract declares no report. */
-    private static final ReportBinding USUAL =
-            new ReportBinding("data-quality", Map.of(), Map.of(), ReportBinding.When.ASKED, Optional.empty());
+    static final ReportBinding USUAL = new ReportBinding(
+            ReportBinding.QUALITY_FORM, Map.of(), Map.of(), ReportBinding.When.ASKED, Optional.empty());
 
     private final SharedSparkSession spark;
     private final URI root;
@@ -63,6 +65,7 @@ public final class ReportJob implements AutoCloseable {
     private final Outbox outbox;
     private final Supplier<Optional<LibreOffice>> printers;
     private Optional<LibreOffice> printer = Optional.empty();
+    private @Nullable FormStore savedForms;
     private final Duration timeLimit;
     private final Clock clock;
 
@@ -106,15 +109,18 @@ public final class ReportJob implements AutoCloseable {
         try {
             DatasetContract contract = contracts.of(request.dataset());
             ReportBinding binding = contract.report().orElse(USUAL);
-            boolean hasOther = request.onFile().isEmpty() && binding.period().isPresent();
-            FormFolder form = FormFolder.read(forms, hasOther ? binding.period().get() : binding.form());
-            reportId = request.reportId(form.name());
-            ReportOutcome outcome =
-                    make(request, reportId, contract, hasOther ? FormCheck.known(form, binding) : binding, form);
-            if (outcome instanceof Superseded && request.command().isPresent()) {
-                throw FileRevisions.overtaken();
+            String name = request.form()
+                    .or(() -> binding.period().filter(any -> request.onFile().isEmpty()))
+                    .orElse(binding.form());
+            try (OpenForm open = OpenForm.find(savedForms(), forms, contract.dataset(), name)) {
+                FormFolder form = open.read();
+                reportId = request.reportId(name);
+                ReportOutcome outcome = make(request, reportId, contract, OpenForm.binding(form, contract), form);
+                if (outcome instanceof Superseded && request.command().isPresent()) {
+                    throw FileRevisions.overtaken();
+                }
+                return outcome;
             }
-            return outcome;
         } catch (ReportRefusedException e) {
             return refused(request, reportId, e.coded());
         } catch (InvalidFormException e) {
@@ -149,6 +155,14 @@ public final class ReportJob implements AutoCloseable {
             throw new IOException(probe + " can't be written and read on HDFS: " + e.getMessage(), e);
         }
         outbox.check();
+    }
+
+    private synchronized FormStore savedForms() throws IOException {
+        if (savedForms == null) {
+            savedForms = new FormStore(new HadoopFiles(
+                    FileSystem.get(root, spark.session().sparkContext().hadoopConfiguration()), new Path(root)));
+        }
+        return savedForms;
     }
 
     private synchronized Optional<LibreOffice> printer() {

@@ -22,6 +22,11 @@ public sealed interface ReportScope {
     /** The id of the command that requested the report, if any. */
     Optional<String> command();
 
+    /** The form that was asked for in the place of the contract's. */
+    default Optional<String> form() {
+        return Optional.empty();
+    }
+
     /** What it covers. */
     Extent extent();
 
@@ -69,7 +74,11 @@ public sealed interface ReportScope {
      * @param extent what it covers
      * @param commandId id of the command that requested it
      */
-    record PeriodReport(String dataset, Extent extent, String commandId) implements ReportScope {
+    record PeriodReport(String dataset, Extent extent, String commandId, Optional<String> form) implements ReportScope {
+        /** With the form that the contract names. */
+        public PeriodReport(String dataset, Extent extent, String commandId) {
+            this(dataset, extent, commandId, Optional.empty());
+        }
 
         @Override
         public String reportId(String form) {

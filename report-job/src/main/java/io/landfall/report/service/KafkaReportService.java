@@ -13,12 +13,21 @@ public final class KafkaReportService implements AutoCloseable {
     private final EventLoop loop;
 
     /** Connects to Kafka. Processing starts with {@link #run}. */
-    public KafkaReportService(String bootstrapServers, ReportJob job, Contracts contracts, Clock clock) {
+    public KafkaReportService(
+            String bootstrapServers, ReportJob job, FormCommands forms, Contracts contracts, Clock clock) {
         this.events = EventPublisher.onKafka(bootstrapServers);
         this.loop = EventLoop.onKafka(
                 bootstrapServers,
                 new ReportRequestHandler(
-                        job::run, job::check, job::remove, job::outdated, contracts, events, clock, FIRST_PAUSE));
+                        job::run,
+                        job::check,
+                        job::remove,
+                        job::outdated,
+                        forms,
+                        contracts,
+                        events,
+                        clock,
+                        FIRST_PAUSE));
     }
 
     /** Processes events until {@link #close}, and runs a task in each pause between them. */

@@ -4,6 +4,8 @@ import io.landfall.contract.event.EventData.FileWithdrawn;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.form.saved.FormRefusedException;
+import io.landfall.contract.form.saved.FormSchedule;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
@@ -38,6 +40,7 @@ public final class ReportRequestHandler {
     private final Infrastructure infrastructure;
     private final Removal removal;
     private final Outdated outdated;
+    private final FormCommands forms;
     private final Contracts contracts;
     private final EventPublisher events;
     private final Clock clock;
@@ -87,6 +90,7 @@ public final class ReportRequestHandler {
             Infrastructure infrastructure,
             Removal removal,
             Outdated outdated,
+            FormCommands forms,
             Contracts contracts,
             EventPublisher events,
             Clock clock,
@@ -95,6 +99,7 @@ public final class ReportRequestHandler {
         this.infrastructure = infrastructure;
         this.removal = removal;
         this.outdated = outdated;
+        this.forms = forms;
         this.contracts = contracts;
         this.events = events;
         this.clock = clock;
@@ -116,6 +121,8 @@ public final class ReportRequestHandler {
             answer = make(report.request(), attempts);
         } else if (asked instanceof ReportTrigger.OnSeal sealed && isWanted(sealed.request())) {
             answer = make(sealed.request(), attempts);
+        } else if (asked instanceof ReportTrigger.FormChange change) {
+            answer = changeForm(change, attempts).map(List::of);
         } else if (asked instanceof ReportTrigger.Changed changed) {
             answer = makeAgain(changed);
         } else if (asked instanceof ReportTrigger.Withdrawn withdrawn && !isRemoved(withdrawn.event())) {
@@ -128,6 +135,31 @@ public final class ReportRequestHandler {
         return true;
     }
 
+    /** The command's result; empty if the handler was closed before. A form whose check ends the process is given up like a report. */
+    private Optional<StageEvent> changeForm(ReportTrigger.FormChange change, Attempts.Store attempts)
+            throws InterruptedException {
+        int failed = attempts.last().failed();
+        Message reason = Message.of("report.service-ended");
+        while (isOpen() && failed < MOST_ATTEMPTS) {
+            attempts.keep(new Attempts(failed, true, state.isFailing()));
+            try {
+                return Optional.of(ReportEvents.result(
+                        change.id(), Outcome.DONE, forms.execute(change.id(), change.command()), clock.instant()));
+            } catch (FormRefusedException e) {
+                return Optional.of(ReportEvents.result(change.id(), Outcome.REFUSED, e.coded(), clock.instant()));
+            } catch (Exception | StackOverflowError e) { // the latter by a template that is nested too deeply
+                reason = ReportFailure.reason(e);
+                LOG.error("the command {} can't change its form", change.id(), e);
+            }
+            if (!hasWaitedForInfrastructure(attempts, failed)) {
+                failed++;
+            }
+        }
+        Message message = Message.of("builder.failed").with("reason", reason);
+        return Optional.of(ReportEvents.result(change.id(), Outcome.FAILED, message, clock.instant()))
+                .filter(any -> isOpen());
+    }
+
     /** Gives a command for each report that is to be made again; empty if the handler was closed before. */
     private Optional<List<StageEvent>> makeAgain(ReportTrigger.Changed changed) throws InterruptedException {
         String command = changed.command().id();
@@ -135,7 +167,9 @@ public final class ReportRequestHandler {
             try {
                 List<StageEvent> answers = new ArrayList<>();
                 for (ReportReady report : outdated.of(changed.dataset())) {
-                    answers.add(ReportEvents.again(report, clock.instant()));
+                    if (!report.commandId().orElse("").startsWith(FormSchedule.COMMAND_PREFIX)) {
+                        answers.add(ReportEvents.again(report, clock.instant()));
+                    }
                 }
                 Message message = Message.of("report.revised").with("reports", answers.size());
                 answers.add(ReportEvents.result(command, Outcome.DONE, message, clock.instant()));

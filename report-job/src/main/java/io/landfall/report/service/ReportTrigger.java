@@ -38,6 +38,9 @@ sealed interface ReportTrigger {
     /** Files of a dataset have changed, whose automatic reports are made again. */
     record Changed(StageEvent command, String dataset) implements ReportTrigger {}
 
+    /** A command that changes a saved form. */
+    record FormChange(String id, Command command) implements ReportTrigger {}
+
     /** An invalid command, with the reply to publish. */
     record Refused(StageEvent answer) implements ReportTrigger {}
 
@@ -60,6 +63,9 @@ sealed interface ReportTrigger {
         if (event.data() instanceof Command command) {
             Map<String, String> arguments = command.arguments();
             String dataset = Argument.DATASET.in(arguments).orElse("");
+            if (command.verb().equals(Verb.FORM.word())) {
+                return new FormChange(event.id(), command);
+            }
             if (command.verb().equals(Verb.ANNOTATE.word())) {
                 return annotation(event, new Request(Verb.ANNOTATE, arguments));
             }
@@ -71,7 +77,7 @@ sealed interface ReportTrigger {
                     day(arguments, "to"),
                     Argument.FILES.in(arguments),
                     Argument.REVISION.in(arguments).orElse(1));
-            return new Report(new ReportScope.PeriodReport(dataset, extent, event.id()));
+            return new Report(new ReportScope.PeriodReport(dataset, extent, event.id(), Argument.FORM.in(arguments)));
         }
         return event.data() instanceof CommandResult ? new Refused(event) : new Nothing();
     }

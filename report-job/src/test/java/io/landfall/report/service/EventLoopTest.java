@@ -9,6 +9,7 @@ import io.cloudevents.kafka.CloudEventSerializer;
 import io.landfall.contract.event.CloudEventCodec;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.message.Message;
 import io.landfall.report.ContractFolder;
 import io.landfall.report.job.ReportScope;
 import io.landfall.servers.KafkaBroker;
@@ -159,6 +160,7 @@ class EventLoopTest {
                 () -> {},
                 (file, since) -> {},
                 dataset -> List.of(),
+                (id, command) -> Message.NONE,
                 new ContractFolder(Path.of("../datasets")),
                 events,
                 Clock.systemUTC(),

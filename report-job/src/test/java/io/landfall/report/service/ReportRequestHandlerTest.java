@@ -246,6 +246,7 @@ class ReportRequestHandlerTest {
                 infrastructure,
                 (file, since) -> {},
                 dataset -> List.of(),
+                (id, command) -> Message.NONE,
                 new ContractFolder(datasets),
                 sent,
                 Clock.systemUTC(),

@@ -1,0 +1,191 @@
+package io.landfall.contract.form.saved;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.text.UntrustedText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * What someone chose for a report without SQL.
+ *
+ * @param groups one or two of {@link #groupsOf}
+ * @param chart of the first figure by the first group
+ */
+public record ReportPlan(String title, String language, List<String> groups, List<Figure> figures, Chart chart) {
+    /** Groups by the sender of a row's file. No column's name begins with an underscore. */
+    public static final String SENDER = "_sender";
+
+    /** Groups by the date of a row; each is a unit of SQL's {@code date_trunc} after the underscore. */
+    public static final List<String> TIMES = List.of("_month", "_day", "_week", "_quarter", "_year");
+
+    /** More don't fit on a page. */
+    public static final int MAX_FIGURES = 5;
+
+    /** A chart shows so many of the largest groups, unless they are times. */
+    public static final int MAX_DRAWN = 8;
+
+    private static final int MAX_TITLE_LENGTH = 150;
+
+    /** Copies the lists. */
+    public ReportPlan {
+        title = UntrustedText.line(title, MAX_TITLE_LENGTH).strip();
+        groups = List.copyOf(groups);
+        figures = List.copyOf(figures);
+    }
+
+    /** How it is drawn. */
+    public enum Chart {
+        COLUMNS,
+        LINES,
+        NONE
+    }
+
+    /** Named as in SQL. */
+    public enum Aggregate {
+        SUM,
+        AVG,
+        MIN,
+        MAX,
+        COUNT
+    }
+
+    /** A column of the report. {@code COUNT} counts rows, and has an empty {@code column}. */
+    public record Figure(Aggregate aggregate, String column) {
+        /** Its term in the SQL of both Spark and PostgreSQL, given that of its column. */
+        public String sql(UnaryOperator<String> value) {
+            return aggregate.name().toLowerCase(Locale.ROOT) + "(" + (column.isEmpty() ? "*" : value.apply(column))
+                    + ")";
+        }
+
+        /** Its header. */
+        public Message title(DatasetContract contract) {
+            String name = column.isEmpty()
+                    ? ""
+                    : contract.columns().get(contract.indexOf(column)).titleWithUnit();
+            return switch (aggregate) {
+                case SUM -> Message.of("builder.sum").with("column", name);
+                case AVG -> Message.of("builder.mean").with("column", name);
+                case MIN -> Message.of("builder.lowest").with("column", name);
+                case MAX -> Message.of("builder.highest").with("column", name);
+                case COUNT -> Message.of("builder.count");
+            };
+        }
+
+        /** How its numbers are written, for {@link java.text.DecimalFormat}. */
+        public String pattern(DatasetContract contract) {
+            ColumnType type = column.isEmpty()
+                    ? new ColumnType.Int64()
+                    : contract.columns().get(contract.indexOf(column)).type();
+            if (type instanceof ColumnType.Float64) {
+                return "#,##0.00##";
+            }
+            int digits = Math.max(
+                    aggregate == Aggregate.AVG ? 2 : 0,
+                    type instanceof ColumnType.Decimal decimal ? decimal.scale() : 0);
+            return digits == 0 ? "#,##0" : "#,##0." + "0".repeat(digits);
+        }
+    }
+
+    /** The column that gives the rows of a dataset's reports their date. */
+    public static Optional<String> timeOf(DatasetContract contract) {
+        return contract.report()
+                .flatMap(report -> report.column("time"))
+                .filter(name -> contract.indexOf(name) < 0
+                        || !(contract.columns().get(contract.indexOf(name)).type() instanceof ColumnType.Time))
+                .or(contract.overview()::time);
+    }
+
+    /** What the rows of a dataset can be grouped by. */
+    public static List<String> groupsOf(DatasetContract contract) {
+        List<String> groups = new ArrayList<>(timeOf(contract).isPresent() ? TIMES : List.of());
+        if (!contract.senders().all().isEmpty()) {
+            groups.add(SENDER);
+        }
+        readable(contract, OverviewColumns.categories(contract.columns()))
+                .filter(name -> !contract.overview().sums().contains(name))
+                .forEach(groups::add);
+        return groups;
+    }
+
+    /** What can be calculated of them; the sums of the columns that add up come first. */
+    public static List<Figure> figuresOf(DatasetContract contract) {
+        List<String> numbers =
+                readable(contract, OverviewColumns.numbers(contract.columns())).toList();
+        return Stream.of(
+                        contract.overview().sums().stream()
+                                .filter(numbers::contains)
+                                .map(name -> new Figure(Aggregate.SUM, name)),
+                        Stream.of(new Figure(Aggregate.COUNT, "")),
+                        numbers.stream()
+                                .flatMap(name -> Stream.of(Aggregate.AVG, Aggregate.MIN, Aggregate.MAX, Aggregate.SUM)
+                                        .map(aggregate -> new Figure(aggregate, name))))
+                .flatMap(Function.identity())
+                .distinct()
+                .toList();
+    }
+
+    /** A form calls the date {@code time}, which hides another column of that name. */
+    private static Stream<String> readable(DatasetContract contract, List<Column> columns) {
+        return columns.stream()
+                .map(Column::name)
+                .filter(name -> !name.equals("time") || timeOf(contract).isEmpty());
+    }
+
+    /** The header of a group. */
+    public static Message titleOf(String group, DatasetContract contract) {
+        return switch (group) {
+            case "_day" -> Message.of("builder.day");
+            case "_week" -> Message.of("builder.week");
+            case "_month" -> Message.of("builder.month");
+            case "_quarter" -> Message.of("builder.quarter");
+            case "_year" -> Message.of("builder.year");
+            case SENDER -> Message.of("builder.sender");
+            default -> Message.text(contract.titleOf(group));
+        };
+    }
+
+    /** The name of the rows that have no value for a group. */
+    public static Message nameOfMissing(String group) {
+        return TIMES.contains(group) ? Message.of("totals.undated") : Message.of("totals.empty");
+    }
+
+    /** The SQL that sorts the column {@code key<n>} of the n-th group, from 1: times in their order, others by {@code figure1}. */
+    public String order(int group) {
+        return (TIMES.contains(groups.get(group - 1)) ? "" : "figure1 DESC NULLS LAST, ") + "key" + group
+                + " NULLS LAST";
+    }
+
+    /**
+     * Checks that it names only what a dataset offers; after that its names are safe in SQL.
+     *
+     * @throws FormRefusedException if it does not
+     */
+    public void check(DatasetContract contract) {
+        if (groups.isEmpty()
+                || groups.size() > 2
+                || figures.isEmpty()
+                || figures.size() > MAX_FIGURES
+                || !language.matches("en|ru")) {
+            throw new FormRefusedException(Message.of("builder.incomplete").with("max", MAX_FIGURES));
+        }
+        List<String> unknown = Stream.concat(
+                        groups.stream().filter(Predicate.not(groupsOf(contract)::contains)),
+                        figures.stream()
+                                .filter(Predicate.not(figuresOf(contract)::contains))
+                                .map(Figure::column))
+                .toList();
+        if (!unknown.isEmpty()) {
+            throw new FormRefusedException(Message.of("builder.unknown-columns").with("columns", unknown));
+        }
+    }
+}

@@ -1,0 +1,262 @@
+package io.landfall.report;
+
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Verb;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.form.FormFolder;
+import io.landfall.contract.form.InvalidFormException;
+import io.landfall.contract.form.saved.FormArchive;
+import io.landfall.contract.form.saved.FormRefusedException;
+import io.landfall.contract.form.saved.FormSchedule;
+import io.landfall.contract.form.saved.FormStore;
+import io.landfall.contract.form.saved.FormVersion;
+import io.landfall.contract.form.saved.FormVersion.Step;
+import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.text.UntrustedText;
+import io.landfall.report.FormTrial.Findings;
+import io.landfall.report.form.ReportRefusedException;
+import io.landfall.report.job.Contracts;
+import io.landfall.report.job.OpenForm;
+import io.landfall.report.ledger.HadoopFiles;
+import io.landfall.report.plan.PlanForm;
+import io.landfall.report.service.FormCommands;
+import io.landfall.report.spark.SharedSparkSession;
+import io.landfall.report.spark.TimeLimit;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.commons.codec.digest.DigestUtils;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.Path;
+
+/** Makes the next version of a saved form. Other files than before are first tried with made-up rows, as by {@code report check}. */
+final class SaveForms implements FormCommands {
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final int MAX_NAMED = 5;
+
+    private final SharedSparkSession spark;
+    private final Path root;
+    private final Contracts contracts;
+    private final java.nio.file.Path installed;
+    private final Clock clock;
+
+    /** What a command makes of a form; see {@link FormVersion}. */
+    private record Content(
+            Step step, String title, FormArchive archive, Optional<ReportPlan> plan, boolean hasOwnTemplate) {
+        static Content of(Step step, FormVersion version, FormStore store) throws IOException {
+            return new Content(step, version.title(), store.archive(version), version.plan(), version.hasOwnTemplate());
+        }
+    }
+
+    SaveForms(SharedSparkSession spark, URI root, Contracts contracts, java.nio.file.Path installed, Clock clock) {
+        this.spark = spark;
+        this.root = new Path(root);
+        this.contracts = contracts;
+        this.installed = installed;
+        this.clock = clock;
+    }
+
+    @Override
+    public Message execute(String id, Command command) throws IOException {
+        Request request = new Request(Verb.FORM, command.arguments());
+        try {
+            Message done = save(id, command.requestedBy(), request);
+            removeUpload(request);
+            return done;
+        } catch (FormRefusedException e) {
+            removeUpload(request);
+            throw e;
+        } catch (ReportRefusedException e) {
+            removeUpload(request);
+            throw new FormRefusedException(e.coded(), e);
+        }
+    }
+
+    private Message save(String id, String requester, Request request) throws IOException {
+        DatasetContract contract = contracts.of(request.get(Argument.DATASET));
+        String name = request.get(Argument.FORM);
+        FormStore store = new FormStore(new HadoopFiles(files(), root));
+        List<FormVersion> versions = store.versions(contract.dataset(), name);
+        Optional<FormVersion> repeated = versions.stream()
+                .filter(version -> version.command().equals(id))
+                .findFirst();
+        if (repeated.isPresent()) {
+            return result(repeated.get());
+        }
+        Optional<FormVersion> restored = request.find(Argument.VERSION)
+                .map(number -> versions.stream()
+                        .filter(version -> version.number() == number)
+                        .findFirst()
+                        .orElseThrow(() -> unknown(name)));
+        Optional<FormVersion> current = store.inForce(contract.dataset(), name);
+        Content content = restored.isPresent()
+                ? Content.of(Step.RESTORED, restored.get(), store)
+                : content(request, contract, current, store);
+        FormSchedule schedule = parsed(request, Argument.SCHEDULE, FormSchedule.class, FormSchedule::times)
+                .or(() -> current.or(() -> restored).map(FormVersion::schedule))
+                .orElse(FormSchedule.NONE);
+        List<String> warnings = content.step() == Step.REMOVED || content.step() == Step.SCHEDULED
+                ? List.of()
+                : check(content.archive(), name, contract);
+        byte[] zip = content.archive().zip();
+        FormVersion version = new FormVersion(
+                contract.dataset(),
+                name,
+                versions.size() + 1,
+                content.step(),
+                content.title(),
+                DigestUtils.sha256Hex(zip),
+                content.archive().names(),
+                content.plan(),
+                content.hasOwnTemplate(),
+                schedule,
+                id,
+                requester,
+                clock.instant());
+        if (!files().exists(new Path(root, FormStore.archivePath(version.archive())))) {
+            write(FormStore.archivePath(version.archive()), zip);
+        }
+        write(FormStore.entryPath(store.log().size() + 1), Json.bytes(version));
+        return warnings.isEmpty()
+                ? result(version)
+                : Message.of("builder.doubtful").with("saved", result(version)).with("warnings", warnings);
+    }
+
+    private Content content(Request request, DatasetContract contract, Optional<FormVersion> current, FormStore store)
+            throws IOException {
+        String name = request.get(Argument.FORM);
+        if (request.find(Argument.REMOVE).orElse(false)) {
+            return Content.of(Step.REMOVED, current.orElseThrow(() -> unknown(name)), store);
+        }
+        Optional<ReportPlan> plan = parsed(request, Argument.PLAN, ReportPlan.class, given -> given.check(contract));
+        if (plan.isPresent() && !plan.equals(current.flatMap(FormVersion::plan))) {
+            return new Content(
+                    Step.BUILT, plan.get().title(), new PlanForm(plan.get(), contract).archive(), plan, false);
+        }
+        String title = request.find(Argument.TITLE).orElse(name);
+        Optional<Content> known = Optional.empty();
+        if (current.isPresent()) {
+            known = Optional.of(Content.of(Step.SCHEDULED, current.get(), store));
+        } else if (FormFolder.names(installed).contains(name)) {
+            known = Optional.of(new Content(
+                    Step.COPIED, title, FormArchive.read(installed.resolve(name)), Optional.empty(), false));
+        }
+        return request.find(Argument.UPLOAD).isPresent()
+                ? uploaded(request.get(Argument.UPLOAD), title, known)
+                : known.orElseThrow(() -> unknown(name));
+    }
+
+    private Content uploaded(String id, String title, Optional<Content> known) throws IOException {
+        FormArchive upload = FormArchive.unzip(new HadoopFiles(files(), root)
+                .read(FormStore.uploadPath(id))
+                .orElseThrow(() -> new FormRefusedException(Message.of("builder.upload-gone"))));
+        UploadedTemplates.check(upload);
+        FormArchive whole = known.filter(any -> upload.hasOnlyTemplates())
+                .map(form -> form.archive().withTemplates(upload))
+                .orElse(upload);
+        if (!whole.names().contains("form.yaml") || whole.names().stream().noneMatch(FormArchive::isTemplate)) {
+            throw new FormRefusedException(Message.of("builder.lacks-files"));
+        }
+        return new Content(
+                Step.UPLOADED,
+                known.map(Content::title).orElse(title),
+                whole,
+                known.filter(form -> form.archive().hasSameQueries(whole)).flatMap(Content::plan),
+                true);
+    }
+
+    /** Returns the warnings. The made-up rows are on HDFS, since Spark's workers may be on other hosts. */
+    private List<String> check(FormArchive archive, String name, DatasetContract contract) throws IOException {
+        Path rows = new Path(root, ".form-check");
+        try (OpenForm open = OpenForm.unpack(archive, name)) {
+            Findings findings = trial(open, contract, rows);
+            if (!findings.mistakes().isEmpty()) {
+                throw new FormRefusedException(
+                        Message.of("builder.mistakes").with("mistakes", first(findings.mistakes(), open)));
+            }
+            return first(findings.warnings(), open);
+        } finally {
+            files().delete(rows, true);
+        }
+    }
+
+    private static List<String> first(List<String> findings, OpenForm form) {
+        return findings.stream()
+                .distinct()
+                .limit(MAX_NAMED)
+                .map(form::withoutPath)
+                .toList();
+    }
+
+    private Findings trial(OpenForm open, DatasetContract contract, Path rows) throws IOException {
+        TimeLimit time = new TimeLimit(spark.session(), TIMEOUT);
+        try (time) {
+            FormFolder form = open.read();
+            return new FormTrial(spark.session(), form, contract, OpenForm.binding(form, contract)).run(rows);
+        } catch (InvalidFormException | ReportRefusedException e) {
+            return new Findings(List.of(String.valueOf(e.getMessage())), List.of(), false);
+        } catch (Exception e) { // Spark also throws undeclared checked exceptions
+            time.explain(e);
+            throw e;
+        }
+    }
+
+    private static <T> Optional<T> parsed(
+            Request request, Argument<String> argument, Class<T> type, Consumer<T> check) {
+        try {
+            Optional<T> value =
+                    request.find(argument).map(json -> Json.read(json.getBytes(StandardCharsets.UTF_8), type));
+            value.ifPresent(check);
+            return value;
+        } catch (UncheckedIOException | IllegalArgumentException e) {
+            throw new FormRefusedException(
+                    Message.of("builder.bad-value")
+                            .with("name", argument.key())
+                            .with("value", UntrustedText.line(request.get(argument), 100)),
+                    e);
+        }
+    }
+
+    private static FormRefusedException unknown(String name) {
+        return new FormRefusedException(Message.of("builder.unknown").with("form", name));
+    }
+
+    private static Message result(FormVersion version) {
+        return version.exists()
+                ? Message.of("builder.saved").with("title", version.title()).with("version", version.number())
+                : Message.of("builder.removed").with("title", version.title());
+    }
+
+    /** Readers see all of it or nothing; HDFS renames onto no existing file. */
+    private void write(String path, byte[] content) throws IOException {
+        Path target = new Path(root, path);
+        Path partial = new Path(target.getParent(), "." + target.getName());
+        try (OutputStream out = files().create(partial, true)) {
+            out.write(content);
+        }
+        if (!files().rename(partial, target)) {
+            throw new IOException(target + " can't be written");
+        }
+    }
+
+    private void removeUpload(Request request) throws IOException {
+        if (request.find(Argument.UPLOAD).isPresent()) {
+            files().delete(new Path(root, FormStore.uploadPath(request.get(Argument.UPLOAD))), false);
+        }
+    }
+
+    private FileSystem files() throws IOException {
+        return root.getFileSystem(spark.session().sparkContext().hadoopConfiguration());
+    }
+}

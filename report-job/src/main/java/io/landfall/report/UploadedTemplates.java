@@ -1,0 +1,123 @@
+package io.landfall.report;
+
+import io.landfall.contract.form.saved.FormArchive;
+import io.landfall.contract.form.saved.FormRefusedException;
+import io.landfall.contract.message.Message;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.zip.ZipInputStream;
+import org.apache.poi.ooxml.util.DocumentHelper;
+import org.apache.poi.openxml4j.exceptions.InvalidFormatException;
+import org.apache.poi.openxml4j.exceptions.OpenXML4JRuntimeException;
+import org.apache.poi.openxml4j.opc.OPCPackage;
+import org.apache.poi.openxml4j.opc.PackagePart;
+import org.apache.poi.openxml4j.opc.PackageRelationship;
+import org.apache.poi.openxml4j.opc.TargetMode;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+
+/** Refuses templates that would make LibreOffice read other files or addresses, and finished reports in the place of templates. */
+final class UploadedTemplates {
+    private static final long MAX_UNPACKED_BYTES = 50 << 20;
+    private static final Pattern LINKING_FIELD =
+            Pattern.compile("(?i)\\b(INCLUDETEXT|INCLUDEPICTURE|DDE|DDEAUTO|WEBSERVICE)\\b");
+
+    private UploadedTemplates() {}
+
+    static void check(FormArchive upload) {
+        for (String name :
+                upload.names().stream().filter(FormArchive::isTemplate).toList()) {
+            try {
+                check(name, upload.file(name).orElseThrow());
+            } catch (IOException
+                    | SAXException
+                    | InvalidFormatException
+                    | OpenXML4JRuntimeException
+                    | IllegalArgumentException e) {
+                throw new FormRefusedException(Message.of("builder.unreadable").with("file", name), e);
+            }
+        }
+    }
+
+    private static void check(String name, byte[] template) throws IOException, SAXException, InvalidFormatException {
+        limitSize(template);
+        OPCPackage file = OPCPackage.open(new ByteArrayInputStream(template));
+        try {
+            boolean hasMarks = false;
+            for (PackagePart part : file.getParts()) {
+                if (!part.isRelationshipPart()) {
+                    Optional<Element> xml = xml(part);
+                    if (hasLinks(part)
+                            || xml.filter(UploadedTemplates::hasLinkingFields).isPresent()) {
+                        throw new FormRefusedException(Message.of("builder.linked")
+                                .with("file", name)
+                                .with("part", part.getPartName().getName()));
+                    }
+                    hasMarks |= xml.filter(root -> root.getTextContent().contains("{{"))
+                            .isPresent();
+                }
+            }
+            if (!hasMarks) {
+                throw new FormRefusedException(Message.of("builder.no-marks").with("file", name));
+            }
+        } finally {
+            file.revert();
+        }
+    }
+
+    /** POI unpacks all parts into memory. */
+    private static void limitSize(byte[] template) throws IOException {
+        long left = MAX_UNPACKED_BYTES;
+        try (ZipInputStream parts = new ZipInputStream(new ByteArrayInputStream(template))) {
+            while (parts.getNextEntry() != null) {
+                left -= parts.skip(left + 1);
+                if (left < 0) {
+                    throw FormArchive.tooLarge();
+                }
+            }
+        }
+    }
+
+    private static Optional<Element> xml(PackagePart part) throws IOException, SAXException {
+        if (!part.getContentType().matches(".*(wordprocessingml|spreadsheetml).*\\+xml")) {
+            return Optional.empty();
+        }
+        try (InputStream in = part.getInputStream()) {
+            return Optional.of(DocumentHelper.readDocument(in).getDocumentElement());
+        }
+    }
+
+    /** Word notes the .dotx that a document was made from; neither that nor a hyperlink is opened for printing. */
+    private static boolean hasLinks(PackagePart part) throws InvalidFormatException {
+        for (PackageRelationship link : part.getRelationships()) {
+            String type = link.getRelationshipType();
+            if (type.endsWith("/aFChunk")
+                    || (link.getTargetMode() == TargetMode.EXTERNAL
+                            && !type.matches(".*/(hyperlink|attachedTemplate)"))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasLinkingFields(Element root) {
+        StringBuilder code = new StringBuilder();
+        NodeList all = root.getElementsByTagNameNS("*", "*");
+        int count = all.getLength();
+        for (int i = 0; i < count; i++) {
+            Element element = (Element) all.item(i);
+            code.append(
+                    switch (element.getLocalName()) {
+                        case "instrText" -> element.getTextContent();
+                        case "f", "fldChar" -> " " + element.getTextContent();
+                        case "fldSimple" -> " " + element.getAttributeNS(element.getNamespaceURI(), "instr") + " ";
+                        default -> "";
+                    });
+        }
+        return LINKING_FIELD.matcher(code).find();
+    }
+}

@@ -1,0 +1,80 @@
+package io.landfall.report.job;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.ReportBinding;
+import io.landfall.contract.form.FormCheck;
+import io.landfall.contract.form.FormFolder;
+import io.landfall.contract.form.saved.FormArchive;
+import io.landfall.contract.form.saved.FormStore;
+import io.landfall.contract.form.saved.FormVersion;
+import io.landfall.contract.form.saved.ReportPlan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.hadoop.fs.FileUtil;
+
+/** A form while it is used. A saved one is unpacked into a temporary folder, which closing removes. */
+public final class OpenForm implements AutoCloseable {
+    private final Path parent;
+    private final String name;
+    private final boolean isTemporary;
+
+    private OpenForm(Path parent, String name, boolean isTemporary) {
+        this.parent = parent;
+        this.name = name;
+        this.isTemporary = isTemporary;
+    }
+
+    /** The dataset's saved form of this name, or else that of the installation. */
+    static OpenForm find(FormStore saved, Path installed, String dataset, String name) throws IOException {
+        Optional<FormVersion> version = saved.inForce(dataset, name);
+        return version.isPresent() ? unpack(saved.archive(version.get()), name) : new OpenForm(installed, name, false);
+    }
+
+    /** Unpacks a form under a valid name. */
+    public static OpenForm unpack(FormArchive archive, String name) throws IOException {
+        OpenForm form = new OpenForm(Files.createTempDirectory("landfall-form-"), name, true);
+        try {
+            archive.writeTo(form.parent.resolve(name));
+        } catch (IOException e) {
+            form.close();
+            throw e;
+        }
+        return form;
+    }
+
+    /** See {@link FormFolder#read}. */
+    public FormFolder read() throws IOException {
+        return FormFolder.read(parent, name);
+    }
+
+    /** A text without the path of the form's folder. */
+    public String withoutPath(String text) {
+        return text.replace(parent.resolve(name) + "/", "");
+    }
+
+    /** What a contract says of a form. One that it does not name gets the columns that it knows, and the dataset's date. */
+    public static ReportBinding binding(FormFolder form, DatasetContract contract) {
+        ReportBinding declared = contract.report().orElse(ReportJob.USUAL);
+        if (declared.form().equals(form.name())) {
+            return declared;
+        }
+        Map<String, String> columns = new TreeMap<>(declared.columns());
+        if (declared.period().filter(form.name()::equals).isEmpty()) {
+            ReportPlan.timeOf(contract).ifPresent(time -> columns.put("time", time));
+        }
+        return FormCheck.known(
+                form,
+                new ReportBinding(declared.form(), columns, declared.options(), declared.when(), Optional.empty()));
+    }
+
+    @Override
+    public void close() {
+        if (isTemporary) {
+            FileUtil.fullyDelete(parent.toFile());
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.landfall.report.plan;
+
+import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.message.Message;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigInteger;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.apache.poi.xwpf.usermodel.XWPFDocument;
+import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTRow;
+import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTTbl;
+import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTTc;
+
+/**
+ * Makes a plan's template out of {@code blank.<language>.docx}. Its first table is the model: a head, a line and a total, each with a
+ * cell for a name and one for a number.
+ */
+final class PlanTemplate {
+    /** Widths are in twentieths of a point. */
+    private static final int PAGE_WIDTH = 9_900;
+
+    private static final int FIGURE_WIDTH = 1_900;
+    private static final int MIN_NAME_WIDTH = 1_500;
+
+    private final ReportPlan plan;
+    private final List<String> figures;
+    private final int groups;
+    private final int figureWidth;
+
+    PlanTemplate(ReportPlan plan, List<String> figures) {
+        this.plan = plan;
+        this.figures = figures;
+        this.groups = plan.groups().size();
+        this.figureWidth = Math.min(FIGURE_WIDTH, (PAGE_WIDTH - MIN_NAME_WIDTH) / figures.size());
+    }
+
+    /** Takes the headers of the groups, followed by those of the figures. */
+    byte[] write(String title, List<String> headers) throws IOException {
+        try (InputStream blank = Objects.requireNonNull(
+                        PlanTemplate.class.getResourceAsStream("blank." + plan.language() + ".docx"));
+                XWPFDocument document = new XWPFDocument(blank)) {
+            document.getParagraphArray(0).getRuns().get(0).setText(title, 0);
+            if (plan.chart() == ReportPlan.Chart.NONE) {
+                document.removeBodyElement(document.getPosOfParagraph(document.getParagraphs().stream()
+                        .filter(paragraph -> paragraph.getText().startsWith("{{chart."))
+                        .findFirst()
+                        .orElseThrow()));
+            }
+            fill(document.getTableArray(0).getCTTbl(), headers);
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            document.write(bytes);
+            return bytes.toByteArray();
+        }
+    }
+
+    /** With two groups, each of the first is a bold row with its own figures above its lines. */
+    private void fill(CTTbl table, List<String> headers) {
+        CTRow head = take(table);
+        CTRow line = take(table);
+        CTRow total = take(table);
+        table.getTblGrid().getGridColList().clear();
+        IntStream.rangeClosed(0, figures.size())
+                .forEach(column -> table.getTblGrid().addNewGridCol().setW(width(column)));
+        add(table, head, String.join(" / ", headers.subList(0, groups)), headers.subList(groups, headers.size()));
+        if (groups == 1) {
+            add(table, line, "{{groups.name}}", marks("groups"));
+        } else {
+            List<String> empty = Collections.nCopies(figures.size(), "");
+            add(table, line, "{{#groups}}", empty);
+            add(table, total, "{{groups.name}}", marks("groups"))
+                    .getTcList()
+                    .forEach(cell -> cell.getPArray(0).getPPr().addNewKeepNext());
+            add(table, line, "{{lines.name}}", marks("lines"))
+                    .getTcArray(0)
+                    .getPArray(0)
+                    .getPPr()
+                    .addNewInd()
+                    .setLeft(BigInteger.valueOf(170));
+            add(table, line, "{{/groups}}", empty);
+        }
+        add(table, total, Message.of("builder.total").in(plan.language()), marks("total"));
+    }
+
+    private static CTRow take(CTTbl table) {
+        CTRow row = (CTRow) table.getTrArray(0).copy();
+        table.removeTr(0);
+        return row;
+    }
+
+    private List<String> marks(String query) {
+        return figures.stream()
+                .map(figure -> "{{" + query + "." + figure + "}}")
+                .toList();
+    }
+
+    private CTRow add(CTTbl table, CTRow model, String name, List<String> values) {
+        CTRow row = table.addNewTr();
+        row.setTrPr(model.getTrPr());
+        for (int column = 0; column <= values.size(); column++) {
+            CTTc cell = row.addNewTc();
+            cell.set(model.getTcArray(Math.min(column, 1)));
+            cell.getTcPr().getTcW().setW(width(column));
+            cell.getPArray(0).getRArray(0).getTArray(0).setStringValue(column == 0 ? name : values.get(column - 1));
+        }
+        return row;
+    }
+
+    private BigInteger width(int column) {
+        int width = column == 0 ? PAGE_WIDTH - figures.size() * figureWidth : figureWidth;
+        return BigInteger.valueOf(width);
+    }
+}

@@ -1,0 +1,182 @@
+package io.landfall.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Verb;
+import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.form.saved.FormArchive;
+import io.landfall.contract.form.saved.FormRefusedException;
+import io.landfall.contract.form.saved.FormSchedule;
+import io.landfall.contract.form.saved.FormStore;
+import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.form.saved.ReportPlan.Aggregate;
+import io.landfall.contract.form.saved.ReportPlan.Figure;
+import io.landfall.contract.json.Json;
+import io.landfall.report.job.ReportScope;
+import io.landfall.report.ledger.HadoopFiles;
+import io.landfall.report.query.Extent;
+import io.landfall.report.spark.TestSpark;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.poi.openxml4j.opc.PackageRelationshipTypes;
+import org.apache.poi.xwpf.usermodel.XWPFDocument;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SaveFormsTest {
+    private static final Request FORM =
+            Verb.FORM.with(Argument.DATASET, "sales").with(Argument.FORM, "mine");
+    private static final String UPLOAD = "0123456789abcdef";
+
+    @TempDir
+    private Path folder;
+
+    private OfficeSales sales;
+    private FormStore store;
+    private SaveForms forms;
+    private int commands;
+
+    @BeforeEach
+    void storesSomeSales() throws IOException {
+        sales = new OfficeSales(folder);
+        org.apache.hadoop.fs.Path root =
+                new org.apache.hadoop.fs.Path(sales.warehouse().root().toUri());
+        store = new FormStore(new HadoopFiles(root.getFileSystem(new Configuration()), root));
+        forms = new SaveForms(
+                TestSpark.SPARK, root.toUri(), new ContractFolder(folder), Path.of("../reports"), Clock.systemUTC());
+    }
+
+    private String execute(Request request) throws IOException {
+        return forms.execute("c" + ++commands, new Command("form", request.arguments(), "web"))
+                .english();
+    }
+
+    private List<String> report(String form) throws IOException {
+        return sales.report(new ReportScope.PeriodReport("sales", Extent.ALL, "r" + ++commands, Optional.of(form)));
+    }
+
+    private Request uploading(Map<String, byte[]> files) throws IOException {
+        Path path = sales.warehouse().root().resolve(FormStore.uploadPath(UPLOAD));
+        Files.createDirectories(path.getParent());
+        Files.write(path, new FormArchive(files).zip());
+        return FORM.with(Argument.UPLOAD, UPLOAD);
+    }
+
+    private static byte[] template(String text, String... linkedPictures) throws IOException {
+        try (XWPFDocument document = new XWPFDocument()) {
+            document.createStyles();
+            document.createParagraph().createRun().setText(text);
+            Stream.of(linkedPictures)
+                    .forEach(link -> document.getPackagePart()
+                            .addExternalRelationship(link, PackageRelationshipTypes.IMAGE_PART));
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            document.write(bytes);
+            return bytes.toByteArray();
+        }
+    }
+
+    private static Map<String, byte[]> form(String sql, byte[] template) {
+        return Map.of(
+                "form.yaml",
+                "title: A".getBytes(StandardCharsets.UTF_8),
+                "a.sql",
+                sql.getBytes(StandardCharsets.UTF_8),
+                "template.docx",
+                template);
+    }
+
+    @Test
+    void aPlanBecomesAFormWhoseUploadedTemplateSurvivesANewSchedule() throws IOException {
+        Request plan = FORM.with(
+                Argument.PLAN,
+                Json.pretty(new ReportPlan(
+                        "\"A\": <b> {{x.y}}",
+                        "ru",
+                        List.of("_sender", "_quarter"),
+                        List.of(
+                                new Figure(Aggregate.SUM, "amount"),
+                                new Figure(Aggregate.AVG, "price"),
+                                new Figure(Aggregate.COUNT, "")),
+                        ReportPlan.Chart.LINES)));
+        execute(plan);
+        assertThat(report("mine"))
+                .startsWith("\"A\": <b> { {x.y}}")
+                .containsSequence(
+                        "North|3 600,10|83,3367|3",
+                        "1 кв. 2026|3 600,10|83,3367|3",
+                        "South|907,50|53,75|2",
+                        "1 кв. 2026|900,00|100,00|1",
+                        "Без даты|7,50|7,50|1",
+                        "Итого|4 507,60|71,502|5");
+
+        execute(uploading(Map.of("template.docx", template("{{total.figure1}}"))));
+        execute(plan.with(Argument.SCHEDULE, Json.pretty(FormSchedule.NONE)));
+        assertThat(report("mine")).containsExactly("4 507,60");
+    }
+
+    @Test
+    void keepsEachVersionOnceAndBringsOneBack() throws IOException {
+        Request first = uploading(form("SELECT count(*) AS n FROM rows", template("{{a.n}} rows")));
+        assertThat(execute(first))
+                .isEqualTo(forms.execute("c1", new Command("form", first.arguments(), "web"))
+                        .english());
+        execute(FORM.with(Argument.REMOVE, true));
+        assertThat(store.inForce("sales", "mine")).isEmpty();
+
+        assertThat(execute(FORM.with(Argument.VERSION, 1))).isEqualTo("«mine» is saved as version 3.");
+        assertThat(report("mine")).containsExactly("5 rows");
+    }
+
+    @Test
+    void anOwnTemplateOfTheContractsFormIsUsedInEachLanguage() throws IOException {
+        sales.contract(OfficeSales.CONTRACT.replace("language: en", "language: ru"));
+        execute(uploading(Map.of("template.docx", template("{{sums.total}}"))).with(Argument.FORM, "table-totals"));
+        assertThat(sales.report(new ReportScope.PeriodReport("sales", Extent.ALL, "all")))
+                .containsExactly("4 507,60");
+    }
+
+    @Test
+    void savesNothingThatHasAMistake() throws IOException {
+        String sql = "SELECT 1 AS n";
+        refused(uploading(form("SELECT amont AS n FROM rows", template("{{a.n}}"))), "again: a.sql:1: ");
+        refused(uploading(form(sql, template("{{a.m}}"))), "template.docx: {{a.m}}: a has no column m");
+        refused(uploading(form(sql, template("5 rows"))), "not a finished report");
+        refused(uploading(form(sql, template("{{a.n}}", "logo.png"))), "break the link");
+        refused(uploading(form(sql, new byte[] {1, 2, 3})), "no document of Word or Excel");
+        refused(uploading(Map.of("template.docx", template("{{a.n}}"))), "needs form.yaml");
+        refused(FORM.with(Argument.VERSION, 7), "no such version");
+        refused(FORM.with(Argument.PLAN, "{"), "not possible for plan");
+        refused(
+                FORM.with(
+                        Argument.PLAN,
+                        Json.pretty(new ReportPlan(
+                                "A",
+                                "en",
+                                List.of("shop"),
+                                List.of(new Figure(Aggregate.SUM, "product")),
+                                ReportPlan.Chart.NONE))),
+                "shop, product");
+
+        assertThat(store.log()).isEmpty();
+        assertThat(sales.warehouse().root().resolve("forms/uploads")).isEmptyDirectory();
+    }
+
+    private void refused(Request request, String reason) {
+        assertThatThrownBy(() -> execute(request))
+                .isInstanceOf(FormRefusedException.class)
+                .hasMessageContaining(reason);
+    }
+}
