@@ -62,6 +62,11 @@ import org.jfree.data.xy.DefaultXYDataset;
 /** Converts charts to those of the charting library, with a common style. */
 final class ChartRenderer {
     private static final int MOST_LABELS = 12;
+    private static final int MIN_LABELS = 8;
+
+    /** About so many letters fit below a chart, with gaps between the labels. */
+    private static final int AXIS_LETTERS = 88;
+
     private static final int MAX_DAYS_WITH_HOURS = 20;
     private static final int MAX_MILLIS_WITH_FRACTIONS = 10_000;
     private static final int MAX_DECIMALS = 6;
@@ -296,9 +301,14 @@ final class ChartRenderer {
         CategoryAxis names = new CategoryAxis(chart.xTitle());
         look(names);
 
-        int stride = (chart.categories().size() + MOST_LABELS - 1) / MOST_LABELS;
+        int longestWord = chart.categories().stream()
+                .flatMap(label -> Stream.of(label.split(" ", -1)))
+                .mapToInt(String::length)
+                .reduce(1, Math::max);
+        int labels = Math.max(MIN_LABELS, Math.min(MOST_LABELS, AXIS_LETTERS / longestWord));
+        int stride = (chart.categories().size() + labels - 1) / labels;
         // A label may also take the gap beside its column, and the places of the hidden labels.
-        names.setMaximumCategoryLabelWidthRatio(1.3f * stride);
+        names.setMaximumCategoryLabelWidthRatio(1.2f * stride);
         names.setMaximumCategoryLabelLines(3);
         for (int at = 0; at < chart.categories().size(); at++) {
             if (at % stride != 0) {

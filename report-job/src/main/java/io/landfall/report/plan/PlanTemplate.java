@@ -25,6 +25,7 @@ final class PlanTemplate {
 
     private static final int FIGURE_WIDTH = 1_900;
     private static final int MIN_NAME_WIDTH = 1_500;
+    private static final int NARROW_WIDTH = 1_400;
 
     private final ReportPlan plan;
     private final List<String> figures;
@@ -109,8 +110,15 @@ final class PlanTemplate {
         return row;
     }
 
+    /** Sums have the most digits. */
+    private int width(ReportPlan.Figure figure) {
+        return figure.aggregate() == ReportPlan.Aggregate.SUM ? figureWidth : NARROW_WIDTH;
+    }
+
     private BigInteger width(int column) {
-        int width = column == 0 ? PAGE_WIDTH - figures.size() * figureWidth : figureWidth;
+        int width = column == 0
+                ? PAGE_WIDTH - plan.figures().stream().mapToInt(this::width).sum()
+                : width(plan.figures().get(column - 1));
         return BigInteger.valueOf(width);
     }
 }

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
+import org.apache.spark.sql.types.DecimalType;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of the tables {@code sums}, {@code sums_by_…}, {@code largest_rows} and {@code averages}. */
@@ -69,8 +70,8 @@ final class SumTables {
     }
 
     /** Floating-point numbers get as many decimals as their values need, but never one: they may be money. */
-    private static int digits(Column column, Stream<BigDecimal> values) {
-        if (column.type() instanceof ColumnType.Decimal decimal) {
+    private int digits(Column column, Stream<BigDecimal> values) {
+        if (rows.type(column) instanceof DecimalType decimal) {
             return decimal.scale();
         }
         int needed = values.mapToInt(value -> value.setScale(MAX_DIGITS, RoundingMode.HALF_UP)
@@ -88,7 +89,7 @@ final class SumTables {
                         new Group(
                                 rows.columns().isEmpty()
                                         ? said(Message.of("totals.rows"))
-                                        : rows.columns().get(i).titleWithUnit(),
+                                        : title(rows.columns().get(i)),
                                 all.now(),
                                 all.before())))
                 .toList();
@@ -98,8 +99,8 @@ final class SumTables {
         Optional<LocalDate> begin =
                 rows.beginBefore().filter(any -> all.before().rows() > 0);
         return List.of(RowFactory.create(
-                rows.category().map(Column::title).orElse(null),
-                describing().stream().map(Column::title).collect(Collectors.joining(", ")),
+                rows.category().map(this::title).orElse(null),
+                describing().stream().map(this::title).collect(Collectors.joining(", ")),
                 begin.orElse(null),
                 begin.flatMap(any -> source.extent().from())
                         .map(first -> first.minusDays(1))
@@ -202,7 +203,7 @@ final class SumTables {
                     BigDecimal lowest = ranges.getDecimal(3 * i);
                     BigDecimal highest = ranges.getDecimal(3 * i + 2);
                     return RowFactory.create(
-                            numbers.get(i).titleWithUnit(),
+                            title(numbers.get(i)),
                             Math.max(2, digits(numbers.get(i), Stream.of(lowest, highest))),
                             lowest,
                             ranges.get(3 * i + 1),
@@ -303,6 +304,10 @@ final class SumTables {
 
     private static @Nullable BigDecimal percent(BigDecimal part, BigDecimal whole) {
         return whole.signum() == 0 ? null : part.movePointRight(2).divide(whole, MAX_DIGITS, RoundingMode.DOWN);
+    }
+
+    private String title(Column column) {
+        return new Labels(source).of(column).whole();
     }
 
     private String said(Message message) {

@@ -15,7 +15,6 @@ import static org.apache.spark.sql.functions.sum;
 import static org.apache.spark.sql.functions.when;
 
 import io.landfall.contract.dataset.Column;
-import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFile;
 import io.landfall.report.curated.CuratedRows;
@@ -32,7 +31,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
+import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.DecimalType;
 import org.jspecify.annotations.Nullable;
 
 /** Adds up the rows of a report and of the period before it. One pass over them serves all totals by time, file and sender. */
@@ -209,7 +210,7 @@ final class SummedRows {
     Row ranges(List<Column> numbers) {
         return since(from)
                 .select(numbers.stream()
-                        .map(SummedRows::exact)
+                        .map(this::exact)
                         .flatMap(value -> Stream.of(min(value), avg(value), max(value)))
                         .toArray(org.apache.spark.sql.Column[]::new))
                 .first();
@@ -224,18 +225,20 @@ final class SummedRows {
     private Stream<org.apache.spark.sql.Column> sums(org.apache.spark.sql.Column condition) {
         return (columns.isEmpty()
                         ? Stream.of(lit(BigDecimal.ONE))
-                        : columns.stream().map(SummedRows::exact))
+                        : columns.stream().map(this::exact))
                 .map(value -> sum(when(condition, value)));
     }
 
     /** Sums of decimals do not depend on the order of the rows, and those of integers don't overflow. */
-    private static org.apache.spark.sql.Column exact(Column column) {
-        return col(column.name())
-                .try_cast(
-                        column.type() instanceof ColumnType.Decimal decimal
-                                ? DataTypes.createDecimalType(Math.max(18, decimal.precision()), decimal.scale())
-                                : column.type() instanceof ColumnType.Int64
-                                        ? DataTypes.createDecimalType(19, 0)
-                                        : DataTypes.createDecimalType(34, 12));
+    private org.apache.spark.sql.Column exact(Column column) {
+        DataType type = type(column);
+        return type instanceof DecimalType
+                ? col(column.name())
+                : col(column.name()).try_cast(type.equals(DataTypes.LongType) ? "decimal(19,0)" : "decimal(34,12)");
+    }
+
+    /** As it is stored, which is wider than declared if older files have more decimals. */
+    DataType type(Column column) {
+        return rows.schema().apply(column.name()).dataType();
     }
 }
