@@ -130,6 +130,7 @@ final class Control {
                             UNLINK,
                             REPORT,
                             ANNOTATE,
+                            FORM,
                             REDEPLOY,
                             ROLLBACK,
                             RESCALE,
