@@ -2,12 +2,11 @@
 @import io.landfall.bot.schedule.DeliveryGrid.Status
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.Column
-@import io.landfall.contract.dataset.OverviewColumns
 @import java.time.LocalDate
 @param Texts texts
 @param OverviewTable table
 !{String home = "/datasets/" + table.contract().dataset(); var periods = table.periods(); var figures = table.figures(texts); var bySender = table.totals().bySender();}
-!{String title = texts.get(table.senders().isEmpty() ? "overview.by-period" : "overview.by-sender"); var numbers = OverviewColumns.numbers(table.contract().columns());}
+!{String title = texts.get(table.senders().isEmpty() ? "overview.by-period" : "overview.by-sender"); var numbers = table.contract().columns().stream().filter(column -> table.contract().overview().sums().contains(column.name())).toList();}
 <section id="by-sender">
   <div class="filter">
     <h2>${title}</h2>
