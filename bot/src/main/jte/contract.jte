@@ -27,7 +27,9 @@
     </form>
   @endif
   <p class="${paused ? "waiting" : "stored"}"><span class="state">${texts.get(paused ? "dataset.paused" : "dataset.active")}</span>
-    ${contract.dataset()} · ${texts.get("version", contract.version())} · <a href="/?dataset=${contract.dataset()}">${texts.get("files")}</a></p>
+    ${contract.dataset()} · ${texts.get("version", contract.version())} · <a href="/?dataset=${contract.dataset()}">${texts.get("files")}</a>
+    · <a href="/datasets/${contract.dataset()}/forms">${texts.get("forms.page")}</a>
+    <span class="senders">· <a href="/datasets/${contract.dataset()}/builder">${texts.get("forms.build")}</a></span></p>
   <div id="overview" data-load="/datasets/${contract.dataset()}/overview?part=true">
     <p><a href="/datasets/${contract.dataset()}/overview">${texts.get("overview.title")}</a></p>
   </div>

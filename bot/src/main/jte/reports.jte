@@ -26,6 +26,11 @@
       <button class="main">${texts.get("report.make")}</button>
       <span class="hint">${texts.get("report.days")}</span>
     </form>
+    <p class="actions">${texts.get("forms.own")}
+      @for(Dataset dataset : datasets)
+        <a href="/datasets/${dataset.dataset()}/forms"><bdi>${dataset.title().isEmpty() ? dataset.dataset() : dataset.title()}</bdi></a>
+      @endfor
+    </p>
   @endif
   @if(reports.isEmpty())
     <p class="empty">${texts.get("no-reports")}</p>

@@ -40,6 +40,8 @@ import io.landfall.bot.file.RejectsButton;
 import io.landfall.bot.file.ReportNotifier;
 import io.landfall.bot.file.UnusualButtons;
 import io.landfall.bot.file.WaitingFiles;
+import io.landfall.bot.form.BuilderPages;
+import io.landfall.bot.form.FormPages;
 import io.landfall.bot.incoming.AnswerUpdates;
 import io.landfall.bot.incoming.StoreUpdates;
 import io.landfall.bot.link.LinkActions;
@@ -71,6 +73,7 @@ import io.landfall.bot.receipt.Receipts;
 import io.landfall.bot.receipt.Reminders;
 import io.landfall.bot.receipt.SendReceipts;
 import io.landfall.bot.receipt.SenderMessages;
+import io.landfall.bot.report.FormRecipients;
 import io.landfall.bot.report.GoneDocuments;
 import io.landfall.bot.report.OutboxDocuments;
 import io.landfall.bot.report.ReadReports;
@@ -109,6 +112,7 @@ import io.landfall.bot.worker.BackgroundWorker;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.command.Verb;
+import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -254,6 +258,7 @@ final class Bot implements AutoCloseable {
     }
 
     private List<WebFeature> webFeatures() {
+        FormStore forms = new FormStore(hdfs);
         return List.of(
                 accounts.pages(webCommands, datasets, messages),
                 changes,
@@ -274,6 +279,9 @@ final class Bot implements AutoCloseable {
                 new DatasetPages(database, datasets, paused, hdfs, webCommands),
                 new MessagePages(hdfs, settings.kafka(), webCommands),
                 new PicturePages(settings.rows(), datasets),
+                new FormPages(datasets, forms, hdfs, webCommands, clock),
+                new BuilderPages(
+                        datasets, forms, database, persons, settings.rows(), webCommands, mails.areOn(), clock),
                 new TablePages(settings.rows()),
                 new ReportPages(database, reports, datasets, new OutboxDocuments(settings.outbox()), webCommands),
                 new SystemPage(database, clock, settings.tools(), settings.web(), messages, mails, webCommands));
@@ -298,7 +306,8 @@ final class Bot implements AutoCloseable {
                 new MountNotifier(new Mounts(), mails, chats, messages),
                 new ServiceNotifier(new Services(), mails, chats, messages),
                 new DeploymentNotifier(new Deployments(), chats, messages),
-                new ReportNotifier(deliveries, pending, digests, mails, chats, messages),
+                new ReportNotifier(
+                        deliveries, new FormRecipients(persons, datasets), pending, digests, mails, chats, messages),
                 new CommandResultNotifier(pending, paused),
                 new OwnCommands(
                         Map.of(

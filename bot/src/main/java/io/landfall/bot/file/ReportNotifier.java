@@ -8,13 +8,18 @@ import io.landfall.bot.mail.Mails;
 import io.landfall.bot.outgoing.Chats;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.OutgoingMessages;
+import io.landfall.bot.report.FormRecipients;
 import io.landfall.bot.report.ReportDeliveries;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.form.saved.FormSchedule;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Sends reports: the report of a file to every subscribed chat, as a reply to the file's message if it has one; a requested
@@ -24,6 +29,7 @@ public final class ReportNotifier implements EventReaction {
     private static final String ID = "[A-Za-z0-9._:-]{1,150}";
 
     private final ReportDeliveries deliveries;
+    private final FormRecipients recipients;
     private final PendingCommands commands;
     private final Digests digests;
     private final Mails mails;
@@ -33,12 +39,14 @@ public final class ReportNotifier implements EventReaction {
     /** Takes its parts. */
     public ReportNotifier(
             ReportDeliveries deliveries,
+            FormRecipients recipients,
             PendingCommands commands,
             Digests digests,
             Mails mails,
             Chats chats,
             OutgoingMessages messages) {
         this.deliveries = deliveries;
+        this.recipients = recipients;
         this.commands = commands;
         this.digests = digests;
         this.mails = mails;
@@ -74,10 +82,23 @@ public final class ReportNotifier implements EventReaction {
         if (report.file().filter(file -> digests.addReport(transaction, file)).isPresent()) {
             return;
         }
-        if (!report.documents().isEmpty()) {
-            mails.put(transaction, happened, report.title(), deliveries.content(report, messages.texts()));
+        if (!chats.isRecent(happened)) {
+            return;
         }
-        for (long chatId : chats.subscribed(transaction, happened, report.dataset())) {
+        FormSchedule.Recipients chosen = recipients.of(transaction, report);
+        if (!report.documents().isEmpty()) {
+            Content content = deliveries.content(report, messages.texts());
+            Stream.concat(
+                            chosen.addresses().stream(),
+                            chosen.subscribers() ? mails.everyone(transaction).stream() : Stream.empty())
+                    .distinct()
+                    .forEach(address -> mails.putTo(transaction, address, report.title(), content));
+        }
+        Set<Long> chatIds = new LinkedHashSet<>(chosen.people());
+        if (chosen.subscribers()) {
+            chatIds.addAll(chats.subscribed(transaction, happened, report.dataset()));
+        }
+        for (long chatId : chatIds) {
             Optional<String> replyTo = report.file().map(file -> FileNotifier.messageKey(file, chatId));
             deliveries.bring(transaction, report, report.reportId(), chatId, replyTo);
         }

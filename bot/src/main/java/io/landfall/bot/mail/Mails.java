@@ -79,9 +79,14 @@ public final class Mails {
         if (account.isEmpty() || happened.isBefore(clock.instant().minus(Chats.RECENT))) {
             return;
         }
-        Set<String> addresses = new TreeSet<>(account.get().to());
-        addresses.addAll(added(transaction));
-        addresses.forEach(address -> putTo(transaction, address, subject, content));
+        everyone(transaction).forEach(address -> putTo(transaction, address, subject, content));
+    }
+
+    /** The addresses that get all reports and alarms. */
+    public Set<String> everyone(Transaction transaction) {
+        Set<String> addresses = new TreeSet<>(added(transaction));
+        account.ifPresent(known -> addresses.addAll(known.to()));
+        return addresses;
     }
 
     /** Is raised when there is a new mail. */

@@ -51,8 +51,13 @@ public final class Chats {
                         .toList());
     }
 
+    /** Whether an event of this time is still sent. */
+    public boolean isRecent(Instant happened) {
+        return !happened.isBefore(clock.instant().minus(RECENT));
+    }
+
     private List<Long> open(Transaction transaction, Instant happened, List<Long> chats) {
-        if (happened.isBefore(clock.instant().minus(RECENT))) {
+        if (!isRecent(happened)) {
             return List.of();
         }
         Set<Long> closed =

@@ -3,6 +3,8 @@ package io.landfall.bot.schedule;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.OutgoingEvents;
+import io.landfall.bot.report.FormRecipients;
+import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
@@ -10,6 +12,8 @@ import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.form.saved.FormSchedule;
+import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.schedule.Delivery;
 import io.landfall.contract.schedule.Schedule;
@@ -50,6 +54,26 @@ final class AutomaticReports {
             moments.keep(transaction, name, run.at());
             ask(transaction, contract, run.at().toString(), days(contract, run.from(), run.to()), now);
         });
+    }
+
+    /** The same for a saved form. Times that passed before it was last changed don't count. */
+    void scheduled(Transaction transaction, FormVersion form, Instant now) {
+        String name = "form:" + form.dataset() + "/" + form.form();
+        Instant known =
+                moments.find(transaction, name).filter(form.at()::isBefore).orElse(form.at());
+        form.schedule()
+                .times()
+                .flatMap(times -> times.newest(now))
+                .filter(run -> run.at().isAfter(known))
+                .ifPresent(run -> {
+                    moments.keep(transaction, name, run.at());
+                    FormRecipients.keep(transaction, form);
+                    publish(
+                            transaction,
+                            FormSchedule.COMMAND_PREFIX + FileRef.idOf(form.dataset(), name + run.at()),
+                            form.report(run.at()).arguments(),
+                            now);
+                });
     }
 
     /** Asks for the report of a delivery that is complete, once. */
@@ -101,11 +125,15 @@ final class AutomaticReports {
             String occasion,
             Map<String, String> arguments,
             Instant now) {
+        publish(transaction, ReportReady.AUTOMATIC + FileRef.idOf(contract.dataset(), occasion), arguments, now);
+    }
+
+    private void publish(Transaction transaction, String id, Map<String, String> arguments, Instant now) {
         events.publish(
                 transaction,
                 new StageEvent(
-                        ReportReady.AUTOMATIC + FileRef.idOf(contract.dataset(), occasion),
-                        contract.dataset(),
+                        id,
+                        Argument.DATASET.in(arguments).orElseThrow(),
                         StageEvent.BOT,
                         now,
                         EventType.COMMAND.sequence(),

@@ -9,6 +9,7 @@ import io.landfall.bot.outgoing.OutgoingEvents;
 import io.landfall.bot.totals.KeptTotals;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
@@ -32,6 +33,7 @@ public final class WatchDatasets {
     private final Database database;
     private final Datasets known;
     private final ContractStore store;
+    private final FormStore forms;
     private final NewSenders senders;
     private final Runnable onChange;
     private final Moments moments = new Moments();
@@ -54,6 +56,7 @@ public final class WatchDatasets {
         this.database = database;
         this.known = known;
         this.store = new ContractStore(hdfs);
+        this.forms = new FormStore(hdfs);
         this.onChange = onChange;
         this.senders = new NewSenders(events, moments);
         this.reports = new AutomaticReports(events, files, moments);
@@ -83,7 +86,20 @@ public final class WatchDatasets {
         }
         List<String> datasets = contracts.stream().map(DatasetContract::dataset).toList();
         database.change(transaction -> missing.forgetOthers(transaction, datasets, clock.instant()));
+        requestSavedReports(datasets);
         return PAUSE;
+    }
+
+    private void requestSavedReports(List<String> datasets) {
+        try {
+            forms.newest().stream()
+                    .filter(form ->
+                            form.exists() && !form.schedule().cron().isEmpty() && datasets.contains(form.dataset()))
+                    .forEach(form ->
+                            database.change(transaction -> reports.scheduled(transaction, form, clock.instant())));
+        } catch (IOException e) {
+            throw new UncheckedIOException("the saved forms can't be read", e);
+        }
     }
 
     private void readContracts() {

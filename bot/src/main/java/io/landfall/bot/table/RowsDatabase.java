@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Properties;
 
 /**
@@ -13,6 +15,13 @@ import java.util.Properties;
  * @param password of the reader; a secret
  */
 public record RowsDatabase(String url, String password) {
+    /** The SQL after a time that makes it local. PostgreSQL reads an offset in the name of a zone with the opposite sign. */
+    public static String inZone(ZoneId zone) {
+        return zone.normalized() instanceof ZoneOffset offset
+                ? " at time zone interval '" + offset.getTotalSeconds() + " seconds'"
+                : " at time zone '" + zone.getId() + "'";
+    }
+
     /** Whether there is one that may be asked. */
     public boolean isThere() {
         return url.startsWith("jdbc:postgresql:") && !password.isEmpty();

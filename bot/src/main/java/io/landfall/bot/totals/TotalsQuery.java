@@ -1,6 +1,7 @@
 package io.landfall.bot.totals;
 
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.table.RowsDatabase;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PublishRules;
@@ -13,7 +14,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -217,7 +217,7 @@ final class TotalsQuery {
             return type.equals("date") || type.startsWith("timestamp") ? "::timestamp" : "";
         }
         int index = contract.indexOf(column);
-        return inZone(
+        return RowsDatabase.inZone(
                 index >= 0
                                 && contract.columns().get(index).type() instanceof ColumnType.Timestamp declared
                                 && !declared.zone().isEmpty()
@@ -225,17 +225,11 @@ final class TotalsQuery {
                         : rules.zone());
     }
 
-    /** PostgreSQL reads an offset in the name of a zone with the opposite sign. */
-    private static String inZone(ZoneId zone) {
-        return zone.normalized() instanceof ZoneOffset offset
-                ? " at time zone interval '" + offset.getTotalSeconds() + " seconds'"
-                : " at time zone '" + zone.getId() + "'";
-    }
-
     /** A file belongs to the period whose deadline is the next one. */
     private String periodOfArrival() {
-        return period("(f.arrived_at" + inZone(rules.zone()) + " - interval '1 microsecond' - make_interval(days => "
-                + (rules.latency() - 1) + ", secs => " + rules.by().toSecondOfDay() + "))");
+        return period("(f.arrived_at" + RowsDatabase.inZone(rules.zone())
+                + " - interval '1 microsecond' - make_interval(days => " + (rules.latency() - 1) + ", secs => "
+                + rules.by().toSecondOfDay() + "))");
     }
 
     private String period(String time) {

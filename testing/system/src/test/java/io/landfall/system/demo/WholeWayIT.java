@@ -415,6 +415,14 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
     }
 
     @Test
+    @Order(10)
+    void buildsAScheduledReportByMonthAndProductWithoutSql() throws Exception {
+        try (Browser browser = Browser.start(folder.resolve("builder"), false)) {
+            new BuilderTrial(browser, cluster.system().pageAddress(), folder).run();
+        }
+    }
+
+    @Test
     @Order(11)
     void fetchesWhatAnApiHasAndRepeatsNoRequestWhenTheCollectorIsKilled() throws Exception {
         new FetchTrial(cluster, published::ask, published::cqlCommand).run(folder);

@@ -1,0 +1,133 @@
+package io.landfall.bot.form;
+
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import io.javalin.http.NotFoundResponse;
+import io.javalin.router.JavalinDefaultRoutingApi;
+import io.landfall.bot.database.Database;
+import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.person.Person;
+import io.landfall.bot.person.Persons;
+import io.landfall.bot.picture.PlanPreview;
+import io.landfall.bot.table.RowsDatabase;
+import io.landfall.bot.text.Texts;
+import io.landfall.bot.web.Pages;
+import io.landfall.bot.web.WebCommands;
+import io.landfall.bot.web.WebFeature;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Verb;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.PublishRules;
+import io.landfall.contract.form.saved.FormStore;
+import io.landfall.contract.form.saved.FormVersion;
+import io.landfall.contract.form.saved.ReportPeriod;
+import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.text.UntrustedText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A report without SQL: its choices, their preview, and saving it with a schedule. */
+public final class BuilderPages implements WebFeature {
+    private final FormRoutes forms;
+    private final Database database;
+    private final Persons persons;
+    private final RowsDatabase rows;
+    private final WebCommands commands;
+    private final boolean hasMail;
+    private final Clock clock;
+
+    /** Takes its parts. */
+    public BuilderPages(
+            Datasets datasets,
+            FormStore store,
+            Database database,
+            Persons persons,
+            RowsDatabase rows,
+            WebCommands commands,
+            boolean hasMail,
+            Clock clock) {
+        this.forms = new FormRoutes(datasets, store);
+        this.database = database;
+        this.persons = persons;
+        this.rows = rows;
+        this.commands = commands;
+        this.hasMail = hasMail;
+        this.clock = clock;
+    }
+
+    @Override
+    public void addTo(JavalinDefaultRoutingApi routes) {
+        routes.get("/datasets/{dataset}/builder", context -> show(context, Optional.empty()));
+        routes.get("/datasets/{dataset}/builder/preview", FormRoutes.refusing(this::preview));
+        routes.get(
+                FormRoutes.FORM,
+                context -> show(context, Optional.of(forms.inForce(context).orElseThrow(NotFoundResponse::new))));
+        routes.post(FormRoutes.FORM, FormRoutes.refusing(this::save));
+    }
+
+    private void show(Context context, Optional<FormVersion> saved) {
+        DatasetContract contract = forms.contract(context);
+        commands.permit(context, Verb.FORM.role(), "form " + contract.dataset());
+        List<Person> people = database.inTransaction(transaction -> Stream.concat(
+                        persons.letIn(transaction).stream().map(Person::id), persons.admins(transaction).stream())
+                .distinct()
+                .flatMap(id -> persons.find(transaction, id).stream())
+                .filter(person -> !person.hasPassword() && person.sees(contract.dataset()))
+                .toList());
+        Pages.show(
+                context,
+                "forms/builder",
+                Map.of(
+                        "view",
+                        new BuilderView(
+                                contract,
+                                saved.map(FormVersion::form).orElseGet(FormRoutes::newName),
+                                saved,
+                                people,
+                                hasMail,
+                                Pages.texts(context))));
+    }
+
+    private void preview(Context context) {
+        DatasetContract contract = forms.contract(context);
+        Texts texts = Pages.texts(context);
+        BuilderFields fields = new BuilderFields(context.queryParamMap(), texts);
+        ReportPlan plan = fields.plan(contract);
+        ReportPeriod days =
+                fields.period().on(clock.instant().atZone(fields.zone()).toLocalDate());
+        PublishRules publish = contract.arrival().publish();
+        if (!rows.isThere() || !publish.database() || publish.last().isPresent() || publish.every() > 1) {
+            context.status(HttpStatus.CONFLICT).result(texts.get("forms.no-preview"));
+            return;
+        }
+        try {
+            Optional<PreviewView> view = PlanPreview.read(rows, context, contract, plan, days)
+                    .map(preview -> new PreviewView(contract, plan, preview, Texts.in(plan.language())));
+            Pages.show(context, "forms/preview", Map.of("title", plan.title(), "days", days, "shown", view));
+        } catch (SQLException e) {
+            context.status(HttpStatus.SERVICE_UNAVAILABLE)
+                    .result(texts.get("forms.preview-failed", UntrustedText.message(String.valueOf(e.getMessage()))));
+        }
+    }
+
+    private void save(Context context) throws IOException, InterruptedException {
+        commands.permit(context, Verb.FORM.role(), "form " + context.pathParam("dataset"));
+        BuilderFields fields = new BuilderFields(context.formParamMap(), Pages.texts(context));
+        Request request = forms.change(context).with(Argument.SCHEDULE, json(fields.schedule()));
+        commands.answer(
+                context,
+                fields.hasPlan() ? request.with(Argument.PLAN, json(fields.plan(forms.contract(context)))) : request);
+    }
+
+    private static String json(Object value) {
+        return new String(Json.bytes(value), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,138 @@
+package io.landfall.bot.form;
+
+import io.landfall.bot.picture.PlanPreview;
+import io.landfall.bot.picture.PlanPreview.Line;
+import io.landfall.bot.text.Texts;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.text.UntrustedText;
+import java.math.RoundingMode;
+import java.text.DecimalFormat;
+import java.text.DecimalFormatSymbols;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.temporal.IsoFields;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A preview as its report would write and draw it; the texts are in the report's language. */
+public record PreviewView(DatasetContract contract, ReportPlan plan, PlanPreview preview, Texts texts) {
+    /** Of the table. */
+    public static final int MAX_SHOWN = 200;
+
+    private static final int MAX_POINTS = 400;
+
+    /** A row of the table, with its class in the style sheet. */
+    public record Shown(String kind, String name, List<String> figures) {}
+
+    /** A value of the chart; {@code y} counts from the top in percent. */
+    public record Point(String name, double y) {}
+
+    public String groups() {
+        return plan.groups().stream()
+                .map(group -> texts.said(ReportPlan.titleOf(group, contract)))
+                .collect(Collectors.joining(" / "));
+    }
+
+    public List<String> figures() {
+        return plan.figures().stream()
+                .map(figure -> texts.said(figure.title(contract)))
+                .toList();
+    }
+
+    /** The first rows. */
+    public List<Shown> rows() {
+        return preview.groups().stream()
+                .flatMap(group -> Stream.concat(
+                        Stream.of(shown(plan.groups().size() == 1 ? "" : "group", name(0, group), group)),
+                        preview.lines().getOrDefault(group.key(), List.of()).stream()
+                                .map(line -> shown("line", name(1, line), line))))
+                .limit(MAX_SHOWN)
+                .toList();
+    }
+
+    /** The number of all rows. */
+    public int length() {
+        return preview.groups().size()
+                + preview.lines().values().stream().mapToInt(List::size).sum();
+    }
+
+    public Shown total() {
+        return shown("", texts.said(Message.of("builder.total")), preview.total());
+    }
+
+    private Shown shown(String kind, String name, Line line) {
+        return new Shown(
+                kind,
+                name,
+                IntStream.range(0, plan.figures().size())
+                        .mapToObj(i -> {
+                            DecimalFormat format = new DecimalFormat(
+                                    plan.figures().get(i).pattern(contract),
+                                    DecimalFormatSymbols.getInstance(Locale.forLanguageTag(plan.language())));
+                            format.setRoundingMode(RoundingMode.HALF_UP);
+                            return line.figures().get(i).map(format::format).orElse("–");
+                        })
+                        .toList());
+    }
+
+    private String name(int index, Line line) {
+        String group = plan.groups().get(index);
+        if (line.key().isEmpty()) {
+            return texts.said(ReportPlan.nameOfMissing(group));
+        }
+        if (!ReportPlan.TIMES.contains(group)) {
+            return UntrustedText.line(line.key(), 200);
+        }
+        LocalDate day = LocalDate.parse(line.key());
+        String year = Integer.toString(day.getYear());
+        return switch (group) {
+            case "_month" -> texts.month(YearMonth.from(day));
+            case "_quarter" -> texts.get("forms.quarter", day.get(IsoFields.QUARTER_OF_YEAR), year);
+            case "_year" -> year;
+            default -> texts.day(day);
+        };
+    }
+
+    /** None if the plan has no chart. */
+    public List<Point> points() {
+        DoubleSummaryStatistics range = range();
+        return drawn().map(line -> new Point(name(0, line), y(value(line), range)))
+                .toList();
+    }
+
+    /** Where columns begin. */
+    public double zero() {
+        return y(0, range());
+    }
+
+    private Stream<Line> drawn() {
+        boolean isTime = ReportPlan.TIMES.contains(plan.groups().get(0));
+        return preview.groups().stream()
+                .filter(line -> plan.chart() != ReportPlan.Chart.NONE
+                        && line.figures().get(0).isPresent()
+                        && !(isTime && line.key().isEmpty()))
+                .limit(isTime ? MAX_POINTS : ReportPlan.MAX_DRAWN);
+    }
+
+    private DoubleSummaryStatistics range() {
+        DoubleSummaryStatistics range = drawn().mapToDouble(PreviewView::value).summaryStatistics();
+        range.accept(0);
+        return range;
+    }
+
+    private static double value(Line line) {
+        return line.figures().get(0).orElseThrow().doubleValue();
+    }
+
+    private static double y(double value, DoubleSummaryStatistics range) {
+        return range.getMax() > range.getMin()
+                ? 100 * (range.getMax() - value) / (range.getMax() - range.getMin())
+                : 100;
+    }
+}

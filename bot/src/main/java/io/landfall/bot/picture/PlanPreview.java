@@ -1,0 +1,49 @@
+package io.landfall.bot.picture;
+
+import io.javalin.http.Context;
+import io.landfall.bot.table.QueryWatch;
+import io.landfall.bot.table.RowsDatabase;
+import io.landfall.bot.web.ClientConnection;
+import io.landfall.bot.worker.BackgroundWorker;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.form.saved.ReportPeriod;
+import io.landfall.contract.form.saved.ReportPlan;
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The figures of a report's plan, from PostgreSQL, which answers faster than a report is made.
+ *
+ * @param groups by the plan's first group, in the report's order
+ * @param lines by its second group, for each key of the first
+ * @param isTooLong whether a document can't have so many lines
+ */
+public record PlanPreview(List<Line> groups, Map<String, List<Line>> lines, Line total, boolean isTooLong) {
+    /** The rows of a query that a document can show. */
+    public static final int MAX_LINES = 20_000;
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    /** A group of rows. Its key is empty if they have no value, and the first day in ISO 8601 if it is a time. */
+    public record Line(String key, List<Optional<BigDecimal>> figures) {}
+
+    /** Calculates a checked plan for fixed days, as long as the browser waits; empty if there are no rows. */
+    public static Optional<PlanPreview> read(
+            RowsDatabase database, Context context, DatasetContract contract, ReportPlan plan, ReportPeriod days)
+            throws SQLException {
+        try (Connection connection = database.connect(TIMEOUT)) {
+            BackgroundWorker watch = QueryWatch.start(connection, new ClientConnection(context));
+            try (watch) {
+                Queries queries = new Queries(connection);
+                Optional<ShownRows> rows = ShownRows.find(
+                        queries, contract, PublishedFiles.read(queries, contract.dataset(), Optional.empty()));
+                return rows.isEmpty() ? Optional.empty() : new PlanQuery(rows.get(), plan).run(days);
+            }
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.landfall.bot.report;
+
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.person.Persons;
+import io.landfall.contract.dataset.ReportBinding;
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.form.saved.FormSchedule;
+import io.landfall.contract.form.saved.FormSchedule.Recipients;
+import io.landfall.contract.form.saved.FormVersion;
+import io.landfall.contract.json.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Who gets the scheduled reports of saved forms. They are noted when one is requested, so that delivering it needs no HDFS. */
+public final class FormRecipients {
+    private static final Recipients SUBSCRIBERS = new Recipients(true, List.of(), List.of());
+
+    private final Persons persons;
+    private final Datasets datasets;
+
+    public FormRecipients(Persons persons, Datasets datasets) {
+        this.persons = persons;
+        this.datasets = datasets;
+    }
+
+    /** Notes those of a form's newest version. */
+    public static void keep(Transaction transaction, FormVersion form) {
+        transaction.update(
+                "insert into form_recipients values (?, ?, ?) on conflict (dataset, form) do update set recipients = excluded.recipients",
+                form.dataset(),
+                form.form(),
+                new String(Json.bytes(form.schedule().recipients()), StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Those of a report that no chat asked for, without people who may no longer see its dataset. Someone who tries a saved form on the
+     * page sends it to no one.
+     */
+    public Recipients of(Transaction transaction, EventData.ReportReady report) {
+        String command = report.commandId().orElse("");
+        if (!command.startsWith(FormSchedule.COMMAND_PREFIX)) {
+            return command.startsWith("web-") && !isOfContract(report)
+                    ? new Recipients(false, List.of(), List.of())
+                    : SUBSCRIBERS;
+        }
+        return transaction
+                .first(
+                        "select recipients from form_recipients where dataset = ? and form = ?",
+                        row -> Json.read(row.getString(1).getBytes(StandardCharsets.UTF_8), Recipients.class),
+                        report.dataset(),
+                        report.form())
+                .map(chosen -> new Recipients(
+                        chosen.subscribers(),
+                        chosen.people().stream()
+                                .filter(id -> persons.find(transaction, id)
+                                        .filter(person -> person.sees(report.dataset()))
+                                        .isPresent())
+                                .toList(),
+                        chosen.addresses()))
+                .orElse(SUBSCRIBERS);
+    }
+
+    private boolean isOfContract(EventData.ReportReady report) {
+        return datasets.contract(report.dataset())
+                .map(contract -> ReportBinding.formsOf(contract).contains(report.form()))
+                .orElse(true);
+    }
+}

@@ -1,0 +1,67 @@
+@import io.landfall.bot.form.BuilderView
+@import io.landfall.bot.form.ScheduleFields
+@import io.landfall.bot.person.Person
+@import io.landfall.bot.text.Texts
+@import io.landfall.contract.form.saved.FormSchedule
+@import io.landfall.contract.form.saved.FormVersion
+@import io.landfall.contract.form.saved.ReportPeriod
+@import io.landfall.contract.form.saved.ReportPlan
+@import java.time.LocalDate
+@import java.util.List
+@param Texts texts
+@param Person person
+@param BuilderView view
+!{String home = "/datasets/" + view.contract().dataset(); String title = view.saved().map(FormVersion::title).orElse(texts.get("forms.build"));}
+!{FormSchedule schedule = view.schedule(); ScheduleFields times = ScheduleFields.of(schedule.cron());}
+@template.layout(texts = texts, person = person, title = title, assets = List.of("builder.js", "editor.css", "forms.css"), content = @`
+  <p class="back"><a href="${home}"><bdi>${view.contract().title()}</bdi></a> · <a href="${home}/forms">${texts.get("forms.page")}</a></p>
+  <h1><bdi>${title}</bdi></h1>
+  <div class="builder" data-keep>
+    <form id="builder" autocomplete="off" data-send="${home}/forms/${view.form()}" data-then="${home}/forms" data-wait="${texts.get("forms.checking")}">
+      <h2>${texts.get("forms.what")}</h2>
+      @if(view.plan().isPresent() && view.saved().filter(FormVersion::hasOwnTemplate).isPresent())
+        <p class="message">${texts.get("forms.own-template")}</p>
+      @endif
+      <div class="fields box" id="plan">
+        <label class="whole">${texts.get("forms.period")}<select name="period">@template.editor.options(view.choices("period", List.of(ReportPeriod.Kind.values())), schedule.period().kind().name())</select></label>
+        <label data-if="period=DAYS">${texts.get("forms.from")}<input type="date" name="from" value="${schedule.period().from().map(LocalDate::toString).orElse("")}"></label>
+        <label data-if="period=DAYS">${texts.get("forms.to")}<input type="date" name="to" value="${schedule.period().to().map(LocalDate::toString).orElse("")}"></label>
+        @if(view.plan().isPresent())
+          <label>${texts.get("forms.group")}<select name="group">@template.editor.options(view.groups(0), view.group(0))</select></label>
+          <label>${texts.get("forms.then")}<select name="group">@template.editor.options(view.groups(1), view.group(1))</select></label>
+          @for(int i = 0; i < ReportPlan.MAX_FIGURES; i++)
+            <label class="whole">${texts.get("forms.figure")} ${i + 1}<select name="figure">@template.editor.options(view.figures(i), view.figure(i))</select></label>
+          @endfor
+          <label>${texts.get("forms.chart")}<select name="chart">@template.editor.options(view.choices("chart", List.of(ReportPlan.Chart.values())), view.plan().get().chart().name())</select></label>
+          <label>${texts.get("forms.language")}<select name="language">@template.editor.options(view.choices("language", Texts.LANGUAGES), view.plan().get().language())</select></label>
+          <label class="whole">${texts.get("forms.title")}<input type="text" name="title" maxlength="150" value="${view.plan().get().title()}"></label>
+        @endif
+      </div>
+      <h2>${texts.get("forms.when")}</h2>
+      <div class="box">
+        <div class="fields">
+          <label>${texts.get("forms.every")}<select name="every">@template.editor.options(view.choices("every", ScheduleFields.EVERY), times.every())</select></label>
+          <label data-if="every=month|quarter|year">${texts.get("forms.day")}<select name="day">@for(int day = 1; day <= 28; day++)<option selected="${day == times.day()}">${day}</option>@endfor</select></label>
+          <label data-if="every=week">${texts.get("forms.weekday")}<select name="weekday">@for(int day = 1; day <= 7; day++)<option value="${day}" selected="${day == times.weekday()}">${ScheduleFields.nameOf(day, texts)}</option>@endfor</select></label>
+          <label data-if="every=^(?!never)">${texts.get("forms.time")}<input type="time" name="time" value="${times.time().toString()}"></label>
+          <label data-if="every=^(?!never)">${texts.get("forms.zone")}<select name="zone">@if(!schedule.cron().isEmpty())<option>${schedule.zone().getId()}</option>@endif</select></label>
+          <label class="whole" data-if="every=^(?!never)">${texts.get("forms.addresses")}<input type="text" inputmode="email" name="addresses" value="${String.join(", ", schedule.recipients().addresses())}">
+            @if(!view.hasMail())${texts.get("forms.no-mail")}@endif</label>
+        </div>
+        <p class="switches" role="group" aria-label="${texts.get("forms.people")}" data-if="every=^(?!never)">
+          <label><input type="checkbox" name="subscribers" checked="${schedule.recipients().subscribers()}">${texts.get("forms.subscribers")}</label>
+          @for(Person other : view.people())
+            <label><input type="checkbox" name="people" value="${other.id()}" checked="${schedule.recipients().people().contains(other.id())}"><bdi>${other.name().isEmpty() ? texts.get("forms.admin", Long.toString(other.id())) : other.name()}</bdi></label>
+          @endfor
+        </p>
+      </div>
+      <p class="actions"><button class="main">${texts.get("forms.save")}</button><a class="button" href="${home}/forms">${texts.get("editor.cancel")}</a></p>
+    </form>
+    @if(view.plan().isPresent())
+      <section>
+        <h2>${texts.get("forms.preview")}</h2>
+        <div id="sheet" class="box" data-address="${home}/builder/preview"></div>
+      </section>
+    @endif
+  </div>
+`)

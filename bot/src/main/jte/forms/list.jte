@@ -1,0 +1,63 @@
+@import io.landfall.bot.form.ScheduleFields
+@import io.landfall.bot.person.Person
+@import io.landfall.bot.text.Texts
+@import io.landfall.contract.dataset.DatasetContract
+@import io.landfall.contract.form.saved.FormArchive
+@import io.landfall.contract.form.saved.FormVersion
+@import java.util.List
+@param Texts texts
+@param Person person
+@param DatasetContract contract
+@param List<List<FormVersion>> forms
+@param List<String> installed
+@param String unused
+!{String home = "/datasets/" + contract.dataset();}
+@template.layout(texts = texts, person = person, title = texts.get("forms.page"), assets = List.of("forms.js", "editor.css", "forms.css"), content = @`
+  <p class="back"><a href="${home}"><bdi>${contract.title()}</bdi></a></p>
+  <h1>${texts.get("forms.page")}</h1>
+  <p class="actions senders">
+    <a class="button main" href="${home}/builder">${texts.get("forms.build")}</a>
+    <label class="button admins">${texts.get("forms.upload-new")}<input type="file" accept=".zip" data-form="${home}/forms/${unused}" data-wait="${texts.get("forms.checking")}"></label>
+  </p>
+  <p class="hint senders">${texts.get("forms.intro")}</p>
+  @for(List<FormVersion> versions : forms)
+    !{FormVersion form = versions.get(0); String address = home + "/forms/" + form.form();}
+    <section class="box saved" data-key="${form.form()}">
+      <h2><bdi>${form.title()}</bdi> <small>${form.form()}</small></h2>
+      @if(form.exists())
+        <p>${ScheduleFields.describe(form.schedule(), texts)}</p>
+        <div class="actions">
+          <form data-send="${address}/make" data-then="/reports"><button class="main">${texts.get("forms.make")}</button></form>
+          <a class="button senders" href="${address}">${texts.get("forms.change")}</a>
+          @for(String file : form.files().stream().filter(FormArchive::isTemplate).toList())
+            <a class="button" href="${address}/${form.number()}/${file}">${texts.get("forms.download", file)}</a>
+          @endfor
+          <label class="button senders">${texts.get("forms.upload")}<input type="file" accept=".docx,.xlsx,.zip" data-form="${address}" data-wait="${texts.get("forms.checking")}"></label>
+          <button class="danger" data-post="${address}/remove" data-confirm="${texts.get("forms.sure")}">${texts.get("forms.remove")}</button>
+        </div>
+      @else
+        <p class="hint">${texts.get("forms.step.REMOVED")}</p>
+      @endif
+      <details>
+        <summary>${texts.get("forms.versions", versions.size())}</summary>
+        <ul class="history">
+          @for(FormVersion version : versions)
+            <li data-key="${version.number()}">
+              <span>${version.number()} · <time datetime="${texts.iso(version.at())}">${texts.iso(version.at())}</time> · ${texts.get("forms.step." + version.step())}</span>
+              <span class="remedies">
+                @if(version.exists() && version.number() < form.number())<button data-post="${address}/${version.number()}/restore">${texts.get("forms.restore")}</button>@endif
+                <a class="button" href="${address}/${version.number()}/form.zip">${texts.get("forms.download", "ZIP")}</a>
+              </span>
+            </li>
+          @endfor
+        </ul>
+      </details>
+    </section>
+  @endfor
+  @for(String name : installed)
+    <section class="box saved">
+      <h2>${texts.get("forms.default")} <small>${name}</small></h2>
+      <button data-post="${home}/forms/${name}/copy">${texts.get("forms.copy")}</button>
+    </section>
+  @endfor
+`)

@@ -1,0 +1,43 @@
+"use strict";
+// The builder of reports: shows the fields that apply, and a preview after each change.
+{
+  const form = document.getElementById("builder");
+  const sheet = document.getElementById("sheet");
+
+  /** data-if names a field, and an expression that its value must match. One empty figure is offered. */
+  function showFields() {
+    for (const element of form.querySelectorAll("[data-if]")) {
+      const [name, values] = element.dataset.if.split("=");
+      element.hidden = !form.elements[name].value.match(values);
+    }
+    form.querySelectorAll("[name=figure]").forEach((figure, index, all) => {
+      figure.parentElement.hidden = index > 0 && !figure.value && !all[index - 1].value;
+    });
+  }
+
+  let running;
+  async function preview() {
+    running?.abort();
+    const { signal } = running = new AbortController();
+    const query = new URLSearchParams([...form.querySelectorAll("#plan [name], [name=zone]")].map((field) => [field.name, field.value]));
+    sheet.ariaBusy = "true";
+    const answer = await request(`${sheet.dataset.address}?${query}`, { signal });
+    const text = await answer.text().catch((error) => error.message);
+    if (!signal.aborted) {
+      sheet.replaceChildren(...(answer.ok ? new DOMParser().parseFromString(text, "text/html").body.childNodes : [text]));
+      sheet.ariaBusy = "false";
+      form.elements.title.placeholder = sheet.querySelector("h3")?.textContent ?? "";
+    }
+  }
+
+  const zone = form.elements.zone;
+  const zones = new Set([zone.value || new Intl.DateTimeFormat().resolvedOptions().timeZone, ...Intl.supportedValuesOf("timeZone")]);
+  zone.replaceChildren(...[...zones].map((name) => new Option(name)));
+  form.addEventListener("change", showFields);
+  form.addEventListener("submit", () => tell(form.dataset.wait));
+  showFields();
+  if (sheet) {
+    document.getElementById("plan").addEventListener("change", preview);
+    preview();
+  }
+}

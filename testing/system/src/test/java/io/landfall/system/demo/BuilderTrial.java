@@ -1,0 +1,116 @@
+package io.landfall.system.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.chat.Browser;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.poi.xwpf.usermodel.XWPFDocument;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.support.ui.Select;
+
+/** A new user builds a scheduled report by month and product, changes its template, and gets its document. */
+final class BuilderTrial {
+    private final Browser browser;
+    private final URI page;
+    private final Path folder;
+
+    BuilderTrial(Browser browser, URI page, Path folder) {
+        this.browser = browser;
+        this.page = page;
+        this.folder = folder;
+    }
+
+    void run() throws Exception {
+        browser.size(1366, 1000);
+        browser.driver().get(page.toString());
+        click(".languages [lang=en]", "EN");
+        browser.await("html[lang=en] #drop");
+        // Row n has the amount 10 n + 0.25. Even rows are tea, and the first ten are of April.
+        choose(
+                "#chosen",
+                Files.writeString(
+                        folder.resolve("kiosk.csv"),
+                        IntStream.rangeClosed(1, 30)
+                                .mapToObj(n -> "2025-0%d-%02d,%s,%d.25"
+                                        .formatted(n <= 10 ? 4 : 5, n, n % 2 == 0 ? "Tea" : "Jam", 10 * n))
+                                .collect(Collectors.joining("\n", "Date,Product,Amount\n", "\n"))));
+        browser.await("tr.proposed", "kiosk")
+                .findElement(By.cssSelector(".remedies a"))
+                .click();
+        browser.await("#accept [name=title]").sendKeys(Keys.ENTER);
+        browser.await("tr.stored", "kiosk");
+        browser.driver().get(page.resolve("/datasets/kiosk").toString());
+        browser.await("#grand-total", "4,657.50");
+
+        Instant begin = Instant.now();
+        build();
+        assertThat(Duration.between(begin, Instant.now())).isLessThan(Duration.ofMinutes(2));
+        editTheTemplate();
+        click(".saved button", "Make it now");
+        try (XWPFDocument report =
+                download(browser.await("tr", "Kiosk: Month, Product").findElement(By.linkText("DOCX")))) {
+            assertThat(report.getTableArray(0).getText().lines())
+                    .containsExactly(
+                            "Month / Product\tAmount, total",
+                            "April 2025\t552.50",
+                            "Tea\t301.25",
+                            "Jam\t251.25",
+                            "May 2025\t4,105.00",
+                            "Tea\t2,102.50",
+                            "Jam\t2,002.50",
+                            "All together\t4,657.50");
+            assertThat(report.getLastParagraph().getText()).isEqualTo("To be paid in: 4,657.50");
+            assertThat(report.getAllPictures()).hasSize(1);
+        }
+    }
+
+    private void build() {
+        click("a", "Build a report");
+        browser.await("#sheet", "May 2025 4,105.00");
+        new Select(browser.all("[name=group]").get(1)).selectByVisibleText("Product");
+        browser.await("#sheet", "Tea 2,102.50");
+        new Select(browser.await("[name=every]")).selectByVisibleText("Every month");
+        browser.await("[name=addresses]").sendKeys("accounts@example.org");
+        click("button", "Save the report");
+        browser.await(".saved", "Every month, on day 5, 09:00");
+    }
+
+    private void editTheTemplate() throws IOException {
+        Path edited = folder.resolve("template (1).docx");
+        try (XWPFDocument template = download(browser.await(".saved a", "Download template.docx"));
+                OutputStream out = Files.newOutputStream(edited)) {
+            template.createParagraph().createRun().setText("To be paid in: {{total.figure1}}");
+            template.write(out);
+        }
+        choose(".saved [type=file]", edited);
+        browser.await(".saved summary", "Versions: 2");
+    }
+
+    private XWPFDocument download(WebElement link) throws IOException {
+        try (InputStream in = page.resolve(Objects.requireNonNull(link.getDomAttribute("href")))
+                .toURL()
+                .openStream()) {
+            return new XWPFDocument(in);
+        }
+    }
+
+    private void choose(String css, Path file) {
+        browser.all(css).get(0).sendKeys(file.toString());
+    }
+
+    private void click(String css, String text) {
+        browser.await(css, text).click();
+    }
+}
