@@ -171,16 +171,24 @@ public final class InboxReader implements Inputs {
     <T> T patiently(Callable<T> work) throws IOException, InaccessibleException {
         long pause = FIRST_PAUSE_MILLIS;
         int tries = 0;
+        boolean wasMissing = false;
         while (true) {
             try {
                 return work.call();
             } catch (NoSuchFileException e) {
-                if (answers()) {
+                // The mount may have come back just now, so it must answer before and after a failed attempt.
+                boolean isMissing = answers();
+                if (isMissing && wasMissing) {
                     throw new InaccessibleException("vanished", Message.of("file.vanished"));
+                }
+                wasMissing = isMissing;
+                if (isMissing) {
+                    continue;
                 }
             } catch (AccessDeniedException e) {
                 throw new InaccessibleException("unreadable", Message.of("file.denied"));
             } catch (MountException e) {
+                wasMissing = false;
                 if (answers() && ++tries >= TRIES) {
                     throw new InaccessibleException(
                             "unreadable", Message.of("file.unreadable").with("error", e.getCause()));
