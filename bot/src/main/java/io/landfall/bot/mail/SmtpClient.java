@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Properties;
 
 /** Hands one mail to the server of an account. */
-final class SmtpClient {
+public final class SmtpClient {
     private static final String TIMEOUT_MILLIS = "30000";
 
     private final MailAccount account;
@@ -34,7 +34,7 @@ final class SmtpClient {
 
     void send(String address, String subject, Content content)
             throws MessagingException, IOException, UndeliverableException {
-        Session session = Session.getInstance(properties());
+        Session session = Session.getInstance(properties(account));
         MimeMessage message = new MimeMessage(session);
         message.setFrom(new InternetAddress(account.from()));
         message.setRecipient(Message.RecipientType.TO, new InternetAddress(address));
@@ -43,9 +43,20 @@ final class SmtpClient {
         message.setContent(parts(content));
         message.saveChanges();
         try (Transport transport = session.getTransport()) {
-            transport.connect(account.user().orElse(null), account.user().isPresent() ? account.password() : null);
+            connect(transport, account);
             transport.sendMessage(message, message.getAllRecipients());
         }
+    }
+
+    /** Connects and logs in, and sends nothing. */
+    public static void tryLogin(MailAccount account) throws MessagingException {
+        try (Transport transport = Session.getInstance(properties(account)).getTransport()) {
+            connect(transport, account);
+        }
+    }
+
+    private static void connect(Transport transport, MailAccount account) throws MessagingException {
+        transport.connect(account.user().orElse(null), account.user().isPresent() ? account.password() : null);
     }
 
     private MimeMultipart parts(Content content) throws MessagingException, IOException, UndeliverableException {
@@ -81,7 +92,7 @@ final class SmtpClient {
         return part;
     }
 
-    private Properties properties() {
+    private static Properties properties(MailAccount account) {
         String protocol = account.server().getScheme();
         String prefix = "mail." + protocol + ".";
         Properties properties = new Properties();
