@@ -44,7 +44,8 @@ public final class WorkbookFigures {
 
     private final List<Figures.Figure> figures = new ArrayList<>();
     private final List<NavigableMap<Integer, String>> head = new ArrayList<>();
-    private String caption = "";
+    private String sheetName = "";
+private String caption = "";
     private int lastLine;
     private int rowsOfTable;
 
@@ -71,7 +72,8 @@ public final class WorkbookFigures {
     }
 
     private void addSheet(Sheet sheet) throws IOException {
-        caption = sheet.getName();
+        sheetName = sheet.getName();
+caption = sheetName;
         lastLine = -1;
         try (Stream<Row> rows = sheet.openStream()) {
             rows.takeWhile(row -> figures.size() <= MAX_FIGURES).forEach(this::addLine);
@@ -109,7 +111,8 @@ public final class WorkbookFigures {
 
     private void addHead(List<Cell> cells) {
         if (cells.size() == 1 && head.isEmpty()) {
-            caption = label(cells.get(0));
+            String text = label(cells.get(0));
+caption = text.startsWith(sheetName) ? text : sheetName + ": " + text;
             return;
         }
         NavigableMap<Integer, String> line = new TreeMap<>();
