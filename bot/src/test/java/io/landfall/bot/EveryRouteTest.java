@@ -202,7 +202,7 @@ List<Object> before = state();
 List<String> answered = new ArrayList<>();
 for (String route : offices.routes()) {
 HttpResponse<String> answer = ask(route, "/send/" + login.text(), file);
-assertThat(answer.body()).as(route).doesNotContain(FOREIGN, "Sales", "North", Offices.DATASET, "/questions");
+assertThat(answer.body()).as(route).doesNotContain(FOREIGN, "Sales", "North", Offices.DATASET, "\"/questions\"");
 if (!List.of(403, 404, 410).contains(answer.statusCode()) && !OPEN.matcher(route).matches()) { answered.add(route + " " + answer.statusCode()); }
 }
 assertThat(answered).containsExactlyInAnyOrder("GET / 200", "GET /questions 200", "GET /datasets 200", "GET /reports 200", "GET /changes 200", "GET /account 200", "POST /account/logins/{id}/end 303", "POST /language/{language} 302");

@@ -70,7 +70,8 @@ public record Argument<T>(String key, Message meaning, String form, Function<Str
     public static final Argument<String> SHEET = text("sheet", Message.of("argument.sheet"), VERBATIM);
     public static final Argument<Long> ROW = count("row", Message.of("argument.row"));
     public static final Argument<Long> SKIP = count("skip", Message.of("argument.skip"));
-    public static final Argument<Long> UNTIL = count("until", Message.of("argument.until"));
+    public static final Argument<Long> UNTIL =
+            new Argument<>("until", Message.of("argument.until"), "[0-9]{1,12}", Long::valueOf);
     public static final Argument<String> PERSON = text("person", Message.of("argument.person"), ".{1,200}");
     public static final Argument<Boolean> FIRST = flag("first");
     public static final Argument<String> FORM =
