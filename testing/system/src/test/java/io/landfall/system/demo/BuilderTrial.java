@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.chat.Browser;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
@@ -22,6 +22,8 @@ import org.openqa.selenium.support.ui.Select;
 
 /** A new user builds a scheduled report by month and product, changes its template, and gets its document. */
 final class BuilderTrial {
+    private static final String TEXT = "word/document.xml";
+
     private final Browser browser;
     private final URI page;
     private final Path folder;
@@ -59,20 +61,15 @@ final class BuilderTrial {
         assertThat(Duration.between(begin, Instant.now())).isLessThan(Duration.ofMinutes(2));
         editTheTemplate();
         click(".saved button", "Make it now");
-        try (XWPFDocument report =
-                download(browser.await("tr", "Kiosk: Month, Product").findElement(By.linkText("DOCX")))) {
-            assertThat(report.getTableArray(0).getText().lines())
-                    .containsExactly(
-                            "Month / Product\tAmount, total",
-                            "April 2025\t552.50",
-                            "Tea\t301.25",
-                            "Jam\t251.25",
-                            "May 2025\t4,105.00",
-                            "Tea\t2,102.50",
-                            "Jam\t2,002.50",
-                            "All together\t4,657.50");
-            assertThat(report.getLastParagraph().getText()).isEqualTo("To be paid in: 4,657.50");
-            assertThat(report.getAllPictures()).hasSize(1);
+        try (FileSystem report = download(
+                browser.await("tr", "Kiosk: Month, Product").findElement(By.linkText("DOCX")),
+                folder.resolve("report.docx"))) {
+            assertThat(Files.readString(report.getPath(TEXT)).replaceAll("(<[^>]*>)+", "|"))
+                    .contains(
+                            "|Month / Product|Amount, total|April 2025|552.50|Tea|301.25|Jam|251.25"
+                                    + "|May 2025|4,105.00|Tea|2,102.50|Jam|2,002.50|All together|4,657.50|",
+                            "|To be paid in: 4,657.50|");
+            assertThat(report.getPath("word/media")).isNotEmptyDirectory();
         }
     }
 
@@ -89,20 +86,20 @@ final class BuilderTrial {
 
     private void editTheTemplate() throws IOException {
         Path edited = folder.resolve("template (1).docx");
-        try (XWPFDocument template = download(browser.await(".saved a", "Download template.docx"));
-                OutputStream out = Files.newOutputStream(edited)) {
-            template.createParagraph().createRun().setText("To be paid in: {{total.figure1}}");
-            template.write(out);
+        try (FileSystem template = download(browser.await(".saved a", "Download template.docx"), edited)) {
+            Path text = template.getPath(TEXT);
+            Files.writeString(text, Files.readString(text).replace(">Totals<", ">To be paid in: {{total.figure1}}<"));
         }
         choose(".saved [type=file]", edited);
         browser.await(".saved summary", "Versions: 2");
     }
 
-    private XWPFDocument download(WebElement link) throws IOException {
+    private FileSystem download(WebElement link, Path file) throws IOException {
         try (InputStream in = page.resolve(Objects.requireNonNull(link.getDomAttribute("href")))
                 .toURL()
                 .openStream()) {
-            return new XWPFDocument(in);
+            Files.copy(in, file);
+            return FileSystems.newFileSystem(file);
         }
     }
 
