@@ -70,8 +70,9 @@
         <configuration>
           <archive>
             <manifestEntries>
-              <!-- Programs start LandfallMain with this jar and its lib. -->
-              <Class-Path>../../../cli/target/landfall-cli-${project.version}.jar</Class-Path>
+              <!-- Programs start LandfallMain with this jar and its lib. The other jar names this one too. The escaped hyphen hides
+                   this cycle from the writer of class archives, which would follow it hundreds of times. -->
+              <Class-Path>../../../cli/target/landfall%2Dcli-${project.version}.jar</Class-Path>
             </manifestEntries>
           </archive>
         </configuration>
