@@ -15,7 +15,7 @@ final class OwnMessages {
             "(reading|sheet|left-out|text|format|incomplete|xlsx|xml|json|dbf|avro|parquet|zip|companion)\\..*"
                     + "|note\\.(missing-columns|unknown-columns|zip-left-out|oversized)"
                     + "|file\\.((missing|unexpected)-columns|(no|few|many)-rows|many-rejected|many-keys|checksum|no-checksum)"
-                    + "|correction\\.(note\\.(replaced|edited)|bad-lines?|too-long)|wait\\.(rest|companions|data-file)|draft\\.no-table");
+                    + "|correction\\.(note\\.(replaced|edited)|bad-lines?|too-long|none|not-taken|unknown-file)|wait\\.(rest|companions|data-file)|draft\\.no-table");
 
     /** Messages that quote others, such as an answered question, may have one of these inside. */
     private static final Pattern FOREIGN = Pattern.compile(
