@@ -20,12 +20,13 @@ import java.util.stream.Collectors;
  *   <li><code>{name: or }</code> is a list with another separator.
  *   <li><code>{name,number}</code> is an integer with thousands separators.
  *   <li><code>{name,value}</code> is a number, month, day or time in the reader's {@link Notation}.
+ *   <li><code>{name,example}</code> is an example for the first of a list of date formats, to be shown beside <code>{value}</code>.
  *   <li><code>{name|row|rows}</code> is the form of a word that fits a number, or the size of a list.
  * </ul>
  */
 final class Template {
     private static final Pattern PLACEHOLDER =
-            Pattern.compile("\\{([a-z][A-Za-z0-9]*)(?::([^{}]*)|\\|([^{}]*)|(,number|,value))?}");
+            Pattern.compile("\\{([a-z][A-Za-z0-9]*)(?::([^{}]*)|\\|([^{}]*)|(,number|,value|,example))?}");
 
     private final Language language;
     private final Set<String> names = new HashSet<>();
@@ -75,6 +76,11 @@ final class Template {
                 sentence.append(Notation.in(language.tag()).number(number));
             } else if (placeholder.style().equals(",value")) {
                 sentence.append(Notation.in(language.tag()).value(text(value, placeholder.separator())));
+            } else if (placeholder.style().equals(",example")
+                    && value instanceof List<?> formats
+                    && !formats.isEmpty()) {
+                sentence.append(
+                        TimeExamples.of(formats.get(0).toString(), String.valueOf(values.get("value")), language));
             } else if (placeholder.forms().isEmpty()) {
                 sentence.append(text(value, placeholder.separator()));
             } else {

@@ -4,6 +4,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.nio.charset.Charset;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +12,8 @@ import java.util.regex.Pattern;
 /** Checks texts that people give to single cells, by the rules, the spelling and the charset of one table. */
 public final class CellCheck {
     private static final Pattern DAY_WITH_DOTS = Pattern.compile("(\\d\\d)\\.(\\d\\d)\\.(\\d{4})");
+
+    private static final Pattern DAY_AND_TIME = Pattern.compile("(\\S{10}) (\\d\\d:\\d\\d)(:\\d\\d)?");
 
     /** Before three digits, a comma may separate thousands. */
     private static final Pattern DECIMAL_COMMA = Pattern.compile("-?\\d+,(\\d{1,2}|\\d{4,})");
@@ -34,6 +37,11 @@ public final class CellCheck {
     public String spelled(int column, String text) {
         Matcher day = DAY_WITH_DOTS.matcher(text);
         String plain = day.matches() ? day.replaceFirst("$3-$2-$1") : text;
+        Matcher time = DAY_AND_TIME.matcher(text);
+        if (time.matches()) {
+            plain = DAY_WITH_DOTS.matcher(time.group(1)).replaceFirst("$3-$2-$1") + "T" + time.group(2)
+                    + Objects.requireNonNullElse(time.group(3), ":00");
+        }
         if (DECIMAL_COMMA.matcher(text).matches()) {
             plain = text.replace(',', '.');
         }

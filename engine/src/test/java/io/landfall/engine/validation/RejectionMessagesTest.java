@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RejectionMessagesTest {
 
@@ -45,5 +47,26 @@ class RejectionMessagesTest {
                         .doesNotContainPattern("[a-z]{2,} [a-z]{2,}"));
         assertThat(messages.of(column(new ColumnType.Float64()), "type", "3o5").in("ru"))
                 .isEqualTo("«v»: «3o5» – не число вида 12,5");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '"',
+            value = {
+                "yyyy-MM-dd; soon; 2026-01-31; 31.01.2026",
+                "yyyy-MM-dd | MM/dd/yyyy; 31.04.2026; 2026-01-31; 31.01.2026",
+                "yyyy-MM-dd; 30.04.2026; 2026-01-31; 2026-01-31",
+                "MM/dd/yy; soon; 01/31/26; 01/31/26",
+                "d MMMM yyyy; soon; 31 January 2026; 31 января 2026",
+                "yyyy-MM-dd'T'HH:mm:ss; soon; 2026-01-31 14:30:00; 31.01.2026 14:30:00",
+                "epoch-seconds; soon; 1769859000; 1769859000"
+            })
+    void showAnExampleInPlaceOfAFormat(String format, String value, String english, String russian) {
+        ColumnType type =
+                format.matches(".*(HH|epoch).*") ? new ColumnType.Timestamp(format, "") : new ColumnType.Date(format);
+        Message reason = new RejectionMessages(CsvDialect.DEFAULT).of(column(type), "type", value);
+        assertThat(reason.english()).endsWith("such as " + english);
+        assertThat(reason.in("ru")).endsWith("вида " + russian);
     }
 }

@@ -182,7 +182,7 @@ final class CorrectFile {
             String old = reject.texts().get(i);
             String text = row.text(column.name(), old);
             differs |= !text.equals(old);
-            texts.put(column.name(), text);
+            texts.put(column.name(), text.equals(old) ? text : reject.cells().spelled(i, text));
         }
         return differs ? texts : Map.of();
     }
