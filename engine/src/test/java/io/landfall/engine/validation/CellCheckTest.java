@@ -1,0 +1,41 @@
+package io.landfall.engine.validation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.engine.layout.Reading;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CellCheckTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "date",
+                "timestamp",
+                "time",
+                "date, logicalTypeOptions: {format: MM/dd/yy}",
+                "timestamp, logicalTypeOptions: {format: 'dd.MM.yyyy HH:mmXXX'}"
+            })
+    void takesTheExampleThatItsReasonShows(String type) {
+        DatasetContract contract = Reading.contract("{name: at, logicalType: " + type + "}");
+        WrittenColumn column = WrittenColumn.of(
+                contract,
+                contract.columns().get(0).in(Map.of(), Instant.parse("2026-03-01T00:00:00Z")),
+                contract.csv(),
+                Optional.empty());
+        CellCheck check = new CellCheck(
+                List.of(column),
+                List.of(ColumnValidator.slow(column, new FieldUnquoter(contract.csv()))),
+                StandardCharsets.UTF_8);
+        for (String language : List.of("en", "ru")) {
+            String example = check.problem(0, "soon").orElseThrow().in(language).replaceFirst(".* (such as|вида) ", "");
+            assertThat(check.problem(0, example)).isEmpty();
+        }
+    }
+}
