@@ -22,8 +22,6 @@ import java.util.TreeSet;
 
 /** Parses the API in {@code servers}; the schema has checked the form of its values. */
 final class ApiSourceParser {
-    private static final JsonPointer SERVER = JsonPointer.compile("/servers/0");
-    private static final JsonPointer LOCATION = SERVER.appendProperty("location");
     private static final String EVERY = "landfall.every";
     private static final String VALUES = "landfall.values";
     private static final String PERIOD = "landfall.period";
@@ -37,11 +35,14 @@ final class ApiSourceParser {
     private final ContractDocument document;
     private final ContractProblems problems;
     private final CustomProperties properties;
+    private final JsonPointer locationPlace;
 
     private ApiSourceParser(ContractDocument document, ContractProblems problems) {
         this.document = document;
         this.problems = problems;
-        this.properties = CustomProperties.of(document, SERVER, PROPERTIES, problems);
+        JsonPointer server = SourceParser.server(document);
+        this.locationPlace = server.appendProperty("location");
+        this.properties = CustomProperties.of(document, server, PROPERTIES, problems);
     }
 
     /** The API that the rows come from. */
@@ -51,8 +52,8 @@ final class ApiSourceParser {
 
     private ApiSource source() {
         List<Variable> variables = variables();
-        TextTemplate address = new TextTemplate(document.text(LOCATION).orElse(""));
-        Map<JsonPointer, TextTemplate> texts = new LinkedHashMap<>(Map.of(LOCATION, address));
+        TextTemplate address = new TextTemplate(document.text(locationPlace).orElse(""));
+        Map<JsonPointer, TextTemplate> texts = new LinkedHashMap<>(Map.of(locationPlace, address));
         Map<String, TextTemplate> headers = new HashMap<>();
         JsonPointer headerPlace = properties.value(HEADERS);
         document.at(headerPlace).fieldNames().forEachRemaining(name -> {

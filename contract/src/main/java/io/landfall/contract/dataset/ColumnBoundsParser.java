@@ -3,13 +3,18 @@ package io.landfall.contract.dataset;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Parses {@code minimum} and {@code maximum} of a column: numbers, or dates and timestamps as strings. */
+/** Parses the bounds of a column into inclusive ones: numbers, or dates and timestamps as strings. */
 final class ColumnBoundsParser {
     private final ContractDocument document;
     private final ContractProblems problems;
@@ -25,10 +30,46 @@ final class ColumnBoundsParser {
         this.document = document;
         this.problems = problems;
         this.type = type;
-        this.minimumPlace = options.appendProperty("minimum");
-        this.maximumPlace = options.appendProperty("maximum");
-        this.minimum = bound(minimumPlace, false);
-        this.maximum = bound(maximumPlace, true);
+        this.minimumPlace =
+                options.appendProperty(document.at(options).has("minimum") ? "minimum" : "exclusiveMinimum");
+        this.maximumPlace =
+                options.appendProperty(document.at(options).has("maximum") ? "maximum" : "exclusiveMaximum");
+        this.minimum = bounds(options, "minimum", "exclusiveMinimum", false).max(Comparator.naturalOrder());
+        this.maximum = bounds(options, "maximum", "exclusiveMaximum", true).min(Comparator.naturalOrder());
+    }
+
+    /** In v3.0 of the standard the exclusive option is a flag of the inclusive one. */
+    private Stream<BigDecimal> bounds(JsonPointer options, String inclusive, String exclusive, boolean isLast) {
+        JsonNode flag = document.at(options).path(exclusive);
+        Optional<BigDecimal> excluded = flag.isBoolean() && !flag.booleanValue()
+                ? Optional.empty()
+                : bound(options.appendProperty(flag.isBoolean() ? inclusive : exclusive), !isLast);
+        return Stream.of(
+                        bound(options.appendProperty(inclusive), isLast),
+                        excluded.map(value -> inside(value, isLast)),
+                        ofWidth(document.at(options).path("format").asText(), isLast))
+                .flatMap(Optional::stream);
+    }
+
+    /** The first stored value inside an exclusive bound. {@link StandardChecks} excludes a floating-point one. */
+    private BigDecimal inside(BigDecimal bound, boolean isLast) {
+        ColumnType known = type.orElseThrow();
+        if (known instanceof ColumnType.Float64) {
+            return bound;
+        }
+        int scale = known instanceof ColumnType.Decimal decimal ? decimal.scale() : 0;
+        return bound.setScale(scale, isLast ? RoundingMode.CEILING : RoundingMode.FLOOR)
+                .add(BigDecimal.valueOf(isLast ? -1 : 1, scale));
+    }
+
+    /** The bound of an integer format such as {@code u16}. */
+    private static Optional<BigDecimal> ofWidth(String format, boolean isLast) {
+        if (!format.matches("[iu](8|16|32)")) {
+            return Optional.empty();
+        }
+        long values = 1L << Integer.parseInt(format.substring(1));
+        long least = format.startsWith("i") ? -values / 2 : 0;
+        return Optional.of(BigDecimal.valueOf(isLast ? least + values - 1 : least));
     }
 
     /** Parses and checks the bounds of the column at a pointer. */
@@ -120,8 +161,13 @@ final class ColumnBoundsParser {
         try {
             return format.micros(text);
         } catch (DateTimeException e) {
+            String iso = text.replace(' ', 'T');
+            if (!timestamp.zone().isEmpty() && iso.matches(".*T.*[-+Z].*")) {
+                Instant time = OffsetDateTime.parse(iso).toInstant();
+                return Math.multiplyExact(time.getEpochSecond(), 1_000_000L) + time.getNano() / 1_000;
+            }
             if (text.length() > "2024-01-31".length()) {
-                return format.micros(LocalDateTime.parse(text));
+                return format.micros(LocalDateTime.parse(iso));
             }
             LocalDate day = LocalDate.parse(text);
             return isLast ? format.micros(day.plusDays(1).atStartOfDay()) - 1 : format.micros(day.atStartOfDay());

@@ -29,12 +29,14 @@ final class ColumnRulesParser {
     static ColumnRulesParser read(
             ContractDocument document, ContractProblems problems, JsonPointer column, Optional<ColumnType> type) {
         ColumnRulesParser rules = new ColumnRulesParser(document, problems, column, type);
-        rules.required = document.at(column.appendProperty("required")).asBoolean(false);
+        JsonNode node = document.at(column);
+        rules.required = node.path("required").asBoolean(node.path("primaryKey").asBoolean());
         rules.readPattern(column.appendProperty("logicalTypeOptions").appendProperty("pattern"));
         JsonPointer quality = column.appendProperty("quality");
         for (int i = 0; i < document.at(quality).size(); i++) {
             rules.readQuality(quality.appendIndex(i));
         }
+        rules.pattern = rules.pattern.or(() -> TextOptions.pattern(node));
         return rules;
     }
 
@@ -64,26 +66,40 @@ final class ColumnRulesParser {
     private void readQuality(JsonPointer rule) {
         String metric = document.text(rule.appendProperty("metric")).orElse("");
         JsonPointer arguments = rule.appendProperty("arguments");
-        if (metric.equals("nullValues")) {
+        JsonNode node = document.at(rule);
+        boolean isLibrary = node.path("type").asText("library").equals("library");
+        if (isLibrary) {
+            checkArguments(rule, metric);
+        }
+        if (isLibrary && !StandardChecks.rejectsRows(node)) {
+            RegexParser.read(document, problems, arguments.appendProperty("pattern"));
+        } else if (metric.equals("nullValues")) {
             JsonNode declared = document.at(column.appendProperty("required"));
             if (declared.isBoolean() && !declared.booleanValue()) {
                 problems.value(rule, "contradicts required: false");
-            }
-            if (!document.at(arguments).isMissingNode()) {
-                problems.key(arguments, "is not supported for nullValues; leave it out");
             }
             required = true;
         } else if (metric.equals("invalidValues")) {
             JsonPointer validValues = arguments.appendProperty("validValues");
             JsonPointer patternPlace = arguments.appendProperty("pattern");
-            if (document.at(validValues).isMissingNode()
-                    && document.at(patternPlace).isMissingNode()) {
-                problems.missing(rule, "arguments", "must have validValues or pattern");
-            }
             checkIsText(patternPlace);
             readPattern(patternPlace);
             readAllowed(validValues);
         }
+    }
+
+    private void checkArguments(JsonPointer rule, String metric) {
+        JsonPointer arguments = rule.appendProperty("arguments");
+        if (metric.equals("invalidValues") && document.at(arguments).isEmpty()) {
+            problems.missing(rule, "arguments", "must have validValues or pattern");
+        }
+        document.at(arguments).fieldNames().forEachRemaining(name -> {
+            if (!metric.equals(name.equals("missingValues") ? name : "invalidValues")) {
+                problems.key(
+                        arguments.appendProperty(name),
+                        "is not supported for " + MessageExcerpt.of(metric) + "; leave it out");
+            }
+        });
     }
 
     private void checkIsText(JsonPointer place) {
@@ -108,6 +124,9 @@ final class ColumnRulesParser {
             return;
         }
         for (int i = 0; i < values.size(); i++) {
+            if (values.path(i).isNull()) {
+                continue; // a missing value is judged by required alone
+            }
             JsonPointer each = place.appendIndex(i);
             String value = document.scalar(each).orElse("");
             if (whole && !isWhole(value)) {

@@ -1,13 +1,18 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Parses a column's type from {@code logicalType}, {@code physicalType} and {@code logicalTypeOptions}. */
 final class ColumnTypeParser {
@@ -17,17 +22,24 @@ final class ColumnTypeParser {
     /** The property for texts that mean false. */
     static final String FALSE = "landfall.false";
 
-    private static final Pattern DECIMAL = Pattern.compile("decimal\\((\\d{1,3}),(\\d{1,3})\\)");
+    private static final Pattern DECIMAL = Pattern.compile("\\w+ ?\\( ?(\\d{1,3}) ?(?:, ?(\\d{1,3}) ?)?\\)");
 
-    /** The options of each type. For numbers, {@code format} may only name the type that Landfall stores. */
+    /** The options of each type. */
     private static final Map<String, List<String>> OPTIONS = Map.of(
-            "string", List.of("pattern"),
-            "integer", List.of("minimum", "maximum", "format"),
-            "number", List.of("minimum", "maximum", "format"),
-            "boolean", List.of(),
-            "date", List.of("minimum", "maximum", "format"),
-            "time", List.of("minimum", "maximum", "format"),
-            "timestamp", List.of("minimum", "maximum", "format", "timezone", "defaultTimezone"));
+            "string",
+            List.of("pattern", "format", "minLength", "maxLength"),
+            "integer",
+            bounded("multipleOf"),
+            "number",
+            bounded("multipleOf"),
+            "boolean",
+            List.of(),
+            "date",
+            bounded(),
+            "time",
+            bounded("timezone"),
+            "timestamp",
+            bounded("timezone", "defaultTimezone"));
 
     /** Options of any type. The JSON Schema has already reported all others. */
     private static final List<String> KNOWN =
@@ -68,6 +80,18 @@ final class ColumnTypeParser {
         return declared.type();
     }
 
+    private static List<String> bounded(String... more) {
+        return Stream.concat(
+                        Stream.of("minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "format"),
+                        Stream.of(more))
+                .toList();
+    }
+
+    /** Whether a {@code physicalType} asks for exact numbers. Any other one describes how another system stores the values. */
+    static boolean isDecimal(String physicalType) {
+        return physicalType.matches("(?i)(decimal|numeric|number) ?\\(.*");
+    }
+
     private void checkOptions() {
         List<String> understood = OPTIONS.getOrDefault(logicalType, List.of());
         for (Iterator<String> names = document.at(options).fieldNames(); names.hasNext(); ) {
@@ -77,7 +101,8 @@ final class ColumnTypeParser {
                 problems.key(options.appendProperty(name), "is not an option of " + logicalType + ", which " + right);
             }
         }
-        if (!logicalType.equals("number") && !document.at(physicalType).isMissingNode()) {
+        if (!logicalType.matches("number|integer")
+                && isDecimal(document.at(physicalType).asText())) {
             problems.key(physicalType, "is supported for logicalType: number only; leave it out");
         }
         for (String property : List.of(TRUE, FALSE)) {
@@ -93,7 +118,16 @@ final class ColumnTypeParser {
 
     private Optional<ColumnType> type() {
         return switch (logicalType) {
-            case "string" -> Optional.of(new ColumnType.Text());
+            case "string" -> {
+                checkFormat(new TreeSet<>(TextOptions.FORMATS.keySet()), "use pattern");
+                JsonNode lengths = document.at(options);
+                if (lengths.path("minLength").asInt()
+                        > lengths.path("maxLength").asInt(Integer.MAX_VALUE)) {
+                    problems.value(
+                            options.appendProperty("minLength"), "is more than maxLength; no value could hold both");
+                }
+                yield Optional.of(new ColumnType.Text());
+            }
             case "boolean" -> {
                 ColumnType.Bool type = new ColumnType.Bool(texts(TRUE), texts(FALSE));
                 List<String> both =
@@ -106,7 +140,7 @@ final class ColumnTypeParser {
                 yield Optional.of(type);
             }
             case "integer" -> {
-                checkNumberFormat("i64", "64-bit integers");
+                checkFormat(List.of("i8", "i16", "i32", "i64", "u8", "u16", "u32"), "use minimum and maximum");
                 yield Optional.of(new ColumnType.Int64());
             }
             case "number" -> number();
@@ -123,20 +157,20 @@ final class ColumnTypeParser {
         return texts;
     }
 
-    private void checkNumberFormat(String stored, String words) {
+    private void checkFormat(Collection<String> known, String remedy) {
         JsonPointer format = options.appendProperty("format");
         document.text(format)
-                .filter(text -> !text.equals(stored))
+                .filter(text -> !known.contains(text))
                 .ifPresent(text -> problems.value(
                         format,
-                        MessageExcerpt.quoted(text) + " is not supported: Landfall stores " + words + " (" + stored
-                                + "); leave it out and bound the values with minimum and maximum"));
+                        MessageExcerpt.quoted(text) + " is not supported: Landfall knows " + String.join(", ", known)
+                                + "; " + remedy));
     }
 
     private Optional<ColumnType> number() {
-        Optional<String> physical = document.text(physicalType);
+        Optional<String> physical = document.text(physicalType).filter(ColumnTypeParser::isDecimal);
         if (physical.isEmpty()) {
-            checkNumberFormat("f64", "64-bit floating-point numbers");
+            checkFormat(List.of("f32", "f64"), "leave it out");
             return Optional.of(new ColumnType.Float64());
         }
         if (document.at(options).has("format")) {
@@ -144,11 +178,15 @@ final class ColumnTypeParser {
         }
         Matcher decimal = DECIMAL.matcher(physical.get());
         if (!decimal.matches()) {
+            problems.value(
+                    physicalType,
+                    MessageExcerpt.quoted(physical.get()) + " must be decimal(precision,scale), such as decimal(6,1)");
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    new ColumnType.Decimal(Integer.parseInt(decimal.group(1)), Integer.parseInt(decimal.group(2))));
+            return Optional.of(new ColumnType.Decimal(
+                    Integer.parseInt(decimal.group(1)),
+                    Integer.parseInt(Objects.requireNonNullElse(decimal.group(2), "0"))));
         } catch (IllegalArgumentException e) {
             problems.value(physicalType, String.valueOf(e.getMessage()));
             return Optional.empty();

@@ -1,7 +1,6 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
-import io.landfall.contract.layout.Layout;
 import io.landfall.contract.sender.Senders;
 import io.landfall.contract.source.TopicSource;
 import java.util.HashMap;
@@ -21,8 +20,6 @@ final class ContractParser {
     private static final String CSV = "landfall.csv";
     private static final String PREPROCESS = "landfall.preprocess";
     private static final String REPORT = "landfall.report";
-    private static final JsonPointer ID = JsonPointer.compile("/id");
-
     private static final Set<String> PROPERTIES = Stream.of(
                     Set.of(FORMAT, SHEET, ROWS, CSV, PREPROCESS, REPORT, ContractSqlParser.READS),
                     Set.of(ReadingRulesParser.READING, ReadingRulesParser.OPEN, ReadingRulesParser.UNPIVOT),
@@ -49,8 +46,10 @@ final class ContractParser {
         ContractSchemaValidator.check(document, problems);
         CustomProperties properties = CustomProperties.of(document, JsonPointer.empty(), PROPERTIES, problems);
         CustomProperties.of(document, JsonPointer.compile("/schema/0"), Set.of(), problems);
-        String id = id(document, problems);
-        FileFormat format = document.choice(properties.value(FORMAT), FileFormat.CSV);
+        String id = DatasetName.read(document, problems);
+        FileFormat format = document.choice(
+                properties.value(FORMAT),
+                properties.values().containsKey(CSV) ? FileFormat.CSV : SourceParser.format(document));
         Optional<String> sheet = sheet(document, problems, properties.value(SHEET), format);
         Optional<String> array = array(document, problems, properties.value(ROWS), format);
         CsvDialect csv = CsvDialectParser.read(document, problems, properties.value(CSV), format);
@@ -79,7 +78,7 @@ final class ContractParser {
                 && arrival.source().orElse(null) instanceof TopicSource topic
                 && topic.window().isPresent()) {
             problems.key(
-                    JsonPointer.compile("/servers/0"),
+                    SourceParser.server(document),
                     "has a landfall.window, which sees rows before SQL changes them; declare it in another contract for the"
                             + " same topic, without SQL");
         }
@@ -111,15 +110,6 @@ final class ContractParser {
                 reading.rules(),
                 senders,
                 overview);
-    }
-
-    private static String id(ContractDocument document, ContractProblems problems) {
-        String id = document.text(ID).orElse("");
-        if (id.equals(Layout.NO_DATASET)) {
-            problems.value(
-                    ID, MessageExcerpt.quoted(id) + " is reserved for files without a contract; choose another name");
-        }
-        return id;
     }
 
     /** The sheet to read. Digits are a sheet number, so a sheet name can't consist of digits only. */

@@ -1,6 +1,7 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.dataset.ContractSql.Check;
 import io.landfall.contract.dataset.ContractSql.Computed;
 import io.landfall.contract.dataset.ContractSql.Place;
@@ -84,7 +85,7 @@ final class ContractSqlParser {
         for (int i = 1; i < document.at(SCHEMA).size(); i++) {
             JsonPointer place = SCHEMA.appendIndex(i).appendProperty("name");
             String name = document.text(place).orElse("");
-            if (!hasFile) {
+            if (!hasFile && !document.at(SCHEMA.appendIndex(i)).has("properties")) {
                 problems.value(
                         place,
                         MessageExcerpt.quoted(name)
@@ -115,8 +116,29 @@ final class ContractSqlParser {
         JsonPointer columns = TABLE.appendProperty("properties");
         for (int i = 0; i < document.at(columns).size(); i++) {
             checks(columns.appendIndex(i), name(columns.appendIndex(i)), checks);
+            standardChecks(columns.appendIndex(i), checks);
         }
         return checks;
+    }
+
+    private void standardChecks(JsonPointer column, List<Check> checks) {
+        JsonNode node = document.at(column);
+        for (int i = 0; i < node.path("quality").size(); i++) {
+            JsonPointer rule = column.appendProperty("quality").appendIndex(i);
+            String title =
+                    name(column) + ", " + document.at(rule).path("metric").asText() + " in "
+                            + document.at(rule).path("unit").asText("rows");
+            StandardChecks.ofMetric(node, document.at(rule))
+                    .ifPresent(sql -> checks.add(new Check(title, name(TABLE), sql, demand(rule), place(rule))));
+        }
+        JsonPointer options = column.appendProperty("logicalTypeOptions");
+        for (Map.Entry<String, JsonNode> option : document.at(options).properties()) {
+            String title = name(column) + ", rows against " + option.getKey() + " "
+                    + option.getValue().asText();
+            StandardChecks.ofOption(node, option.getKey())
+                    .ifPresent(sql -> checks.add(
+                            new Check(title, name(TABLE), sql, "= 0", place(options.appendProperty(option.getKey())))));
+        }
     }
 
     private void checks(JsonPointer element, String column, List<Check> checks) {

@@ -43,7 +43,8 @@ final class DeliveryRulesParser {
                         entry.appendProperty("property"),
                         MessageExcerpt.quoted(property) + " is not a property that Landfall supports here"
                                 + NearestName.hint(property, OURS));
-            } else if (single.put(property, entry) != null && !property.isEmpty()) {
+            } else if (single.put(property, entry) != null
+                    && List.of(TIME, FREQUENCY, LATENCY, LARGEST).contains(property)) {
                 problems.value(entry.appendProperty("property"), property + " is declared twice; keep one");
             }
         }

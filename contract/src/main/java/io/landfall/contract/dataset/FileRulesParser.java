@@ -115,7 +115,7 @@ final class FileRulesParser {
                     problems.value(
                             column.appendProperty("primaryKeyPosition"), position + " is that of another column");
                 }
-                if (!document.at(column.appendProperty("required")).asBoolean()) {
+                if (!document.at(column.appendProperty("required")).asBoolean(true)) {
                     problems.value(key, "needs required: true, since every row must have a key");
                 }
             }

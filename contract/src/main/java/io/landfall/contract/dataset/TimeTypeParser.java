@@ -88,6 +88,11 @@ final class TimeTypeParser {
     }
 
     Optional<ColumnType> clock() {
+        if (document.at(options).path("timezone").booleanValue()) {
+            problems.value(
+                    options.appendProperty("timezone"),
+                    "is true, but a time of day is stored without a zone; leave it out");
+        }
         ColumnType.Time time = new ColumnType.Time(document.text(format).orElse("HH:mm:ss"));
         for (ColumnType.Timestamp one : time.onFirstDay().alternatives()) {
             if (!TimeFormat.isClock(one.format())) {
@@ -174,7 +179,11 @@ final class TimeTypeParser {
                             : "is true, but the format has no zone; add one to it, such as XX for +0300");
             return Optional.empty();
         }
-        String zone = document.text(defaultTimezone).orElse(own ? "UTC" : "");
+        boolean isInstant = document.at(options.head())
+                .path("physicalType")
+                .asText()
+                .matches("(?i)timestamp.*(_l?tz|with time zone).*|timestamptz.*");
+        String zone = document.text(defaultTimezone).orElse(own || isInstant ? "UTC" : "");
         try {
             return Optional.of(zone.isEmpty() ? "" : ZoneId.of(zone).getId());
         } catch (DateTimeException e) {

@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.schedule.DeliveryRules;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -83,7 +84,10 @@ public final class Attributes {
         if (limit.isPresent() && column.type() instanceof ColumnType.Date) {
             return LocalDate.ofEpochDay(limit.get().longValue()).toString();
         }
-        return written.isNumber() ? written.decimalValue().stripTrailingZeros().toPlainString() : written.asText();
+        if (limit.isPresent() && OverviewColumns.numbers(List.of(column)).contains(column)) {
+            return limit.get().stripTrailingZeros().toPlainString();
+        }
+        return written.asText();
     }
 
     private static Map<String, String> expected(DeliveryRules rules) {

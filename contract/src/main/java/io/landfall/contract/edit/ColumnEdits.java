@@ -116,6 +116,10 @@ final class ColumnEdits {
 
     void limit(Edit edit) {
         ObjectNode column = editor.column(edit.column());
+        String exclusive = edit.set() == Attribute.MINIMUM ? "exclusiveMinimum" : "exclusiveMaximum";
+        if (column.path(OPTIONS).has(exclusive)) {
+            option(column, exclusive, "");
+        }
         if (edit.text().isEmpty() || !isOfType(column, "integer|number")) {
             option(column, edit.set().word(), edit.text());
         } else if (edit.text().matches("-?(\\d{1,20}|\\d{0,20}\\.\\d{1,18})([eE][-+]?\\d\\d?)?")) {

@@ -16,8 +16,8 @@ class ContractProblemsTest {
 
     static Stream<Arguments> mistakesOfTheContract() {
         return Stream.of(
-                mistake("v3.1.0", "v3.0.2", "apiVersion: 'v3.0.2' must be v3.1.0"),
-                mistake("id: boiler-room", "id: Boiler Room", "id: 'Boiler Room' must be the dataset's name"),
+                mistake("v3.1.0", "v2.2.2", "apiVersion: 'v2.2.2' must be v3.1.0"),
+                mistake("id: boiler-room", "id: Boiler/Room", "id: 'Boiler/Room' must be the dataset's name"),
                 mistake("id: boiler-room\n", "", "id: is missing; must be the dataset's name"),
                 mistake("version: '1.2'", "version: 1.2", "version: is a number, must be a text; write it in"),
                 mistake("status: active", "status: retired", "status: 'retired' must be proposed, draft, active"),
@@ -27,7 +27,10 @@ class ContractProblemsTest {
                 expectation("timeOfAvailability", "09:00 Europe/Moskau", "must be a time of day with a time zone"),
                 expectation("landfall.largestFile", "big", "slaProperties[0].value: 'big' must be an amount of space"),
                 expectation("landfall.file", "a.csv", "did you mean landfall.files?"),
-                mistake("status: active", "status: active\nservers: []", "servers: must have one entry"),
+                mistake(
+                        "status: active",
+                        "status: active\nservers: [{server: a, type: kafak}]",
+                        "must be api or kafka"),
                 mistake("onSeal: false", "schedule: daily", "schedule: 'daily' must be a cron expression"),
                 mistake("onSeal: false", "schedule: 0 25 * * * UTC", "such as 0 8 1 * * Europe/Moscow: "),
                 mistake("onSeal: false", "onDelivery: true", "onDelivery: needs slaProperties"),
@@ -52,7 +55,7 @@ class ContractProblemsTest {
                         "must be one of string, integer, number, boolean"),
                 mistake(
                         "logicalType: boolean",
-                        "primaryKey: true\n        logicalType: boolean",
+                        "primaryKey: true\n        required: false\n        logicalType: boolean",
                         "primaryKey: needs required: true"),
                 mistake(
                         "month: inspected",
@@ -70,7 +73,7 @@ class ContractProblemsTest {
                         "maximum: '6' must be a time of day, such as '06:30'"),
                 mistake("decimal(5,2)", "decimal(19,2)", "decimal(19,2) needs 1 <= precision <= 18"),
                 mistake("decimal(5,2)", "decimal(2,5)", "decimal(2,5) needs 1 <= precision <= 18 and 0 <= scale"),
-                mistake("decimal(5,2)", "varchar(5)", "'varchar(5)' must be decimal(precision,scale)"),
+                mistake("decimal(5,2)", "decimal(5.2)", "'decimal(5.2)' must be decimal(precision,scale)"),
                 mistake(
                         "logicalType: boolean",
                         "logicalType: boolean\n        physicalType: decimal(1,0)",
@@ -96,7 +99,7 @@ class ContractProblemsTest {
                         "maximum: 16.5",
                         "maximum: 1650",
                         "1650 does not fit decimal(5,2), which holds -999.99 to 999.99"),
-                mistake("maximum: 16.5", "exclusiveMaximum: 16.5", "use maximum with the last permitted value"),
+                mistake("maximum: 16.5", "exclusiveMaximum: 0", "no value could hold both"),
                 mistake("maximum: 16.5", "maximum: '16,5'", "is a text, must be a number"),
                 mistake("'[A-Z]\\d+'", "'[A-Z'", "is not a regular expression: missing closing ]"),
                 mistake("'[A-Z]\\d+'", "'(?!X)[A-Z]\\d+'", "RE2 has no look-ahead, look-behind, back references"),
@@ -106,16 +109,13 @@ class ContractProblemsTest {
                         "pattern: '[A-Z]\\d+'",
                         "minimum: 5",
                         ".minimum: is not an option of string, which has pattern"),
-                mistake("pattern: '[A-Z]", "maxLength: '[A-Z]", ".maxLength: is not supported; use pattern"),
-                mistake(
-                        "- metric: nullValues",
-                        "- metric: duplicateValues",
-                        "metric: 'duplicateValues' is not supported"),
+                mistake("pattern: '[A-Z]", "maxLength: '[A-Z]", ".maxLength: is a text, must be an integer"),
+                mistake("- metric: nullValues", "- metric: rowCount", "metric: 'rowCount' is not supported"),
+                mistake("mustBe: 0\n          - type", "unit: rows\n          - type", "a rule needs one of"),
                 mistake(
                         "mustBe: 0\n          - type",
-                        "mustBe: 3\n          - type",
-                        "'3' must be 0: Landfall rejects"),
-                mistake("mustBe: 0\n          - type", "mustBeLessThan: 3\n          - type", "counts no tolerance"),
+                        "mustBe: 0\n            mustBeLessThan: 3\n          - type",
+                        "has a second limit"),
                 mistake("- type: library", "- type: custom", "'custom' is not supported: Landfall has no other"),
                 mistake("[K1, K2]", "[K1, K1]", "'K1' stands in the list twice"),
                 mistake("[K1, K2]", "[]", "must be a list of at least one"),
@@ -258,7 +258,7 @@ class ContractProblemsTest {
 
     static Stream<Arguments> places() {
         return Stream.of(
-                arguments("v3.1.0", "v3.0.2", "v3.0.2"),
+                arguments("v3.1.0", "v2.2.2", "v2.2.2"),
                 arguments("- name: alarm", "- name: Alarm", "Alarm"),
                 arguments("required: true\n        logical", "reqired: true\n        logical", "reqired"),
                 arguments("logicalType: boolean", "encryptedName: a\n        logicalType: boolean", "encryptedName"),
@@ -273,7 +273,7 @@ class ContractProblemsTest {
 
     @Test
     void reportsAllMistakesOfAContractInTheOrderOfTheFile() {
-        String wrong = with("status: active", "status: done")
+        String wrong = with("status: active", "status: retired")
                 .replace("decimal(5,2)", "decimal(0,0)")
                 .replace("column: load", "column: laod")
                 .replace("skipLines: 2", "skipLines: many");

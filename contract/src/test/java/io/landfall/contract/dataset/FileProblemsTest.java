@@ -212,7 +212,7 @@ class FileProblemsTest {
         {metric: rowCount, mustNotBeBetween: [1, 2]}    | mustNotBeBetween: is not supported; use mustBe
         {metric: rowCount, mustBe: 5, severity: warning} | severity: 'warning' must be error
         {metric: rowCount, mustBe: 5, arguments: {}}    | arguments: is not a key that Landfall supports here
-        {metric: rowCount, mustBe: 5, schedule: daily}  | schedule: is not supported: each file is checked when it arrives
+        {metric: rowCount, mustBe: 5, schedule: 5}      | schedule: is a number, must be a text
         {metric: nullValues, mustBe: 0}                 | 'nullValues' must be rowCount or invalidValues: Landfall checks
         {mustBe: 0}                                     | quality[0].metric: is missing; must be rowCount or invalidValues
         {type: sql, query: x}                           | quality[0].mustBe: is missing; a rule needs one of

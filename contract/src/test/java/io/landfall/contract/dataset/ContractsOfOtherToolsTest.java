@@ -1,0 +1,109 @@
+package io.landfall.contract.dataset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.source.TopicSource;
+import java.math.BigDecimal;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ContractsOfOtherToolsTest {
+    private static final String CONTRACT = """
+    apiVersion: v3.0.2
+    kind: DataContract
+    id: urn:example:Fuel_Stops
+    version: 0.0.1
+    status: development
+    roles: [{role: analyst, access: read}]
+    servers: [{server: store, type: snowflake, account: fleet}]
+    schema:
+      - name: Tank_Log
+        physicalName: fleet.stops
+        properties:
+          - {name: plate, logicalType: string, physicalType: VARCHAR(9), primaryKey: true, partitioned: true}
+          - {name: price, logicalType: number, physicalType: 'NUMERIC(8, 3)'}
+          - {name: litres, logicalType: number, physicalType: DECIMAL}
+          - {name: at, logicalType: timestamp, physicalType: TIMESTAMPTZ}
+    """;
+
+    @Test
+    void acceptsWhatOnlyDescribes() {
+        DatasetContract contract = TestContracts.read(CONTRACT);
+        assertThat(contract.arrival().source()).isEmpty();
+        assertThat(contract.sql()).isEmpty();
+        assertThat(contract.columns()).extracting(Column::required).containsExactly(true, false, false, false);
+        assertThat(contract.columns())
+                .extracting(Column::type)
+                .containsExactly(
+                        new ColumnType.Text(),
+                        new ColumnType.Decimal(8, 3),
+                        new ColumnType.Float64(),
+                        new ColumnType.Timestamp("yyyy-MM-dd'T'HH:mm:ss", "UTC"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "urn:example:Fuel_Stops, fuel-stops",
+        "Fleet.Fuel stops, fleet-fuel-stops",
+        "01234567-89ab-4def-8123-456789abcdef, tank-log",
+        "a1234567-89ab-4def-8123-456789abcdef, a1234567-89ab-4def-8123-456789abcdef"
+    })
+    void derivesTheNameOfTheDataset(String id, String name) {
+        assertThat(TestContracts.read(CONTRACT.replace("urn:example:Fuel_Stops", id))
+                        .dataset())
+                .isEqualTo(name);
+    }
+
+    @Test
+    void findsTheSourceAndItsFormatAmongTheServers() {
+        String kafka = ", {server: live, type: kafka, host: landfall, format: json}";
+        String api =
+                ", {server: web, type: api, location: 'https://example.org/stops', format: json, delimiter: array}";
+        DatasetContract topic = TestContracts.read(CONTRACT.replace("fleet}", "fleet}" + kafka));
+        assertThat(((TopicSource) topic.arrival().source().orElseThrow()).topic())
+                .isEqualTo("fleet.stops");
+        assertThat(topic.format()).isEqualTo(FileFormat.JSON_LINES);
+        assertThat(TestContracts.read(CONTRACT.replace("fleet}", "fleet}" + api))
+                        .format())
+                .isEqualTo(FileFormat.JSON_ARRAY);
+        assertThat(TestContracts.problems(CONTRACT.replace("fleet}", "fleet}" + kafka + api)))
+                .singleElement()
+                .asString()
+                .contains("servers[2]: is a second");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "integer | exclusiveMinimum: -1.5, exclusiveMaximum: 10 | -1 | 9",
+                "integer | minimum: 0, exclusiveMinimum: true, maximum: 5, exclusiveMaximum: false | 1 | 5",
+                "integer | format: i8, minimum: -500 | -128 | 127",
+                "integer | format: u16 | 0 | 65535",
+                "number, physicalType: 'decimal(4,2)' | exclusiveMinimum: 0, exclusiveMaximum: 100 | 0.01 | 99.99",
+                "date | exclusiveMinimum: '1970-01-01', exclusiveMaximum: '1970-02-01' | 1 | 30",
+                "timestamp | defaultTimezone: UTC, exclusiveMinimum: '1970-01-01 03:00:00+03:00', exclusiveMaximum: '1970-01-02' | 1 | 86399999999"
+            })
+    void makesBoundsInclusive(String type, String options, BigDecimal minimum, BigDecimal maximum) {
+        Column column = TestContracts.read(CONTRACT + "      - {name: x, logicalType: " + type
+                        + ", logicalTypeOptions: {" + options + "}}")
+                .columns()
+                .get(4);
+        assertThat(column.minimum()).contains(minimum);
+        assertThat(column.maximum()).contains(maximum);
+    }
+
+    @Test
+    void namesEachRuleThatWouldNotBeChecked() {
+        String more =
+                "      - {name: x, logicalType: string, logicalTypeOptions: {format: ipv6}, relationships: [{to: cars.x}]}\n  - {name: cars, physicalType: table, properties: [{name: x}]}";
+        assertThat(TestContracts.problems(CONTRACT + more))
+                .extracting(problem -> problem.split(": ", 3)[1])
+                .containsExactly(
+                        "schema[0].properties[4].logicalTypeOptions.format",
+                        "schema[0].properties[4].relationships",
+                        "schema[1].properties");
+    }
+}
