@@ -203,7 +203,7 @@ final class Bot implements AutoCloseable {
         this.rejectsButton = new RejectsButton(files, pending, messages);
         this.inbox = new InboxFolder(settings.inbox(), settings.sentinel());
         this.senderInbox = new SenderInbox(database, inbox, clock);
-        this.sentFiles = new SentFiles(database, datasets, messages, records, inbox);
+        this.sentFiles = new SentFiles(database, datasets, messages, records, inbox, senderInbox);
 
         this.changes = new PageChanges(clock);
         this.webCommands = new WebCommands(database, events, records, clock);

@@ -144,9 +144,8 @@ class OverviewTest {
         try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
             FileRef file = offices.store("a.csv", "North", "2026-02-01", 1, 1);
             offices.sql("""
-        insert into landed_file (file_key, file_id, dataset, stage, finished_at, rows_read, rows_stored, rows_quarantined, name,
-            body, sender, in_all, in_stored, in_attention)
-          select n || '-g1', n, dataset, stage, finished_at, 10, 10, 0, n, body, sender, true, true, n % 10 = 0
+        insert into landed_file (file_key, file_id, dataset, stage, finished_at, rows_read, rows_stored, rows_quarantined, name, body, arrived_at, sender, in_all, in_stored, in_attention)
+          select n || '-g1', n, dataset, stage, finished_at, 10, 10, 0, n, body, finished_at, sender, true, true, n % 10 = 0
           from landed_file, generate_series(2, 100000) n;
         insert into landfall.files select n, dataset, n, n, 1, status, 10, 0, arrived_at, sealed_at, contract, modified_at
           from landfall.files, generate_series(2, 100000) n;
@@ -163,6 +162,7 @@ class OverviewTest {
                     "/?from=99000",
                     "/files/" + file.key(),
                     Offices.PAGE + "/overview",
+                    Offices.PAGE + "/senders",
                     "/files/" + file.key() + "/dismiss")) {
                 long[] millis = new long[31];
                 for (int i = 0; i < millis.length; i++) {

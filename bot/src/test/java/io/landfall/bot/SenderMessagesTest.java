@@ -179,7 +179,7 @@ class SenderMessagesTest {
                         "7 of 10",
                         "2026-02-02 – 2026-02-08",
                         "Total of Amount: <b>7,000.7<",
-                        "left out: Remark",
+                        "not collected: Remark",
                         "line 4",
                         "&lt;two&gt;")
                 .endsWith("climate-daily.rejects.xlsx=three rows")
@@ -220,7 +220,11 @@ class SenderMessagesTest {
                 .contains("received before")
                 .doesNotContain("secret");
         take(cut, new EventData.FileFailed(cut, stage, "rules", Message.of("file.no-rows")));
-        assertThat(mails()).singleElement().asString().contains("not accepted", "It has no rows");
+        assertThat(mails())
+                .singleElement()
+                .asString()
+                .contains("not accepted", "It has no rows")
+                .doesNotContain("contract", "inbox");
 
         offices.seal("slow.csv", "North", 4);
         assertThat(mails()).isEmpty();
@@ -300,7 +304,8 @@ class SenderMessagesTest {
         receive(TestUpdates.document(7, NORTH, "later.csv"));
         assertThat(chat()).doesNotContain("later.csv");
         try (Stream<Path> files = Files.walk(inbox)) {
-            assertThat(files.filter(Files::isRegularFile)).containsExactly(inbox.resolve("North/south.csv"));
+            assertThat(files.filter(file -> file.toString().endsWith(".csv")))
+                    .containsExactly(inbox.resolve("North/south.csv"));
         }
     }
 

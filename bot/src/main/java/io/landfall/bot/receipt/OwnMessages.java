@@ -2,6 +2,7 @@ package io.landfall.bot.receipt;
 
 import io.landfall.contract.message.Message;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,7 +34,28 @@ final class OwnMessages {
             return inside(message).flatMap(OwnMessages::in);
         }
         return Stream.of(message)
-                .filter(one -> OWN.matcher(one.code()).matches() && !TECHNICAL.contains(one.code()) && !isForeign(one));
+                .filter(one -> OWN.matcher(one.code()).matches() && !TECHNICAL.contains(one.code()) && !isForeign(one))
+                .map(OwnMessages::plain);
+    }
+
+    /** The most frequent messages without contract, inbox and quarantine, which a sender does not know. */
+    private static Message plain(Message message) {
+        Map<String, Object> values = message.values();
+        return switch (message.code()) {
+            case "file.no-rows" -> Message.of("receipt.no-rows");
+            case "file.many-rejected" ->
+                Message.of("receipt.many-rejected")
+                        .with("rejected", values.get("rejected"))
+                        .with("rows", values.get("rows"))
+                        .with("first", values.get("first"));
+            case "file.missing-columns" -> Message.of("receipt.missing-columns").with("columns", values.get("columns"));
+            case "reading.other-table" ->
+                Message.of("receipt.other-table")
+                        .with("found", values.get("found"))
+                        .with("columns", values.get("columns"));
+            case "note.unknown-columns" -> Message.of("receipt.unknown-columns").with("columns", values.get("columns"));
+            default -> message;
+        };
     }
 
     private static boolean isForeign(Message message) {

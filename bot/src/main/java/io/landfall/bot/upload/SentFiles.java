@@ -51,6 +51,7 @@ public final class SentFiles implements DocumentAction, ButtonAction {
     private final OutgoingMessages messages;
     private final CommandRecords records;
     private final InboxFolder inbox;
+    private final SenderInbox senderInbox;
     private final Signal chosen = new Signal();
 
     /** Takes its parts. */
@@ -59,12 +60,14 @@ public final class SentFiles implements DocumentAction, ButtonAction {
             Datasets datasets,
             OutgoingMessages messages,
             CommandRecords records,
-            InboxFolder inbox) {
+            InboxFolder inbox,
+            SenderInbox senderInbox) {
         this.database = database;
         this.datasets = datasets;
         this.messages = messages;
         this.records = records;
         this.inbox = inbox;
+        this.senderInbox = senderInbox;
     }
 
     /**
@@ -254,8 +257,12 @@ public final class SentFiles implements DocumentAction, ButtonAction {
         if (sender.isEmpty()) {
             return Optional.of(texts.get("contact.gone"));
         }
-        inbox.put(file.folder() + "/" + sender.get().folder() + "/" + file.name(), content);
-        return Optional.empty();
+        try {
+            senderInbox.put(contract.orElseThrow(), name, file.name(), SenderInbox.SameName.KEEP_BOTH, content);
+            return Optional.empty();
+        } catch (RefusedUploadException e) {
+            return Optional.of(e.inWords(texts));
+        }
     }
 
     private static Sent read(ResultSet row) throws SQLException {
