@@ -69,7 +69,7 @@ import io.landfall.bot.people.PersonButton;
 import io.landfall.bot.person.CommandRecords;
 import io.landfall.bot.person.Persons;
 import io.landfall.bot.picture.PicturePages;
-import io.landfall.bot.receipt.Receipts;
+import io.landfall.bot.receipt.ReceiptWriter;
 import io.landfall.bot.receipt.Reminders;
 import io.landfall.bot.receipt.SendReceipts;
 import io.landfall.bot.receipt.SenderMessages;
@@ -166,7 +166,7 @@ final class Bot implements AutoCloseable {
 
     private final KeptTotals totals;
     private final KeptFileTotals fileTotals;
-    private final Receipts receipts;
+    private final ReceiptWriter receipts;
     private final SendReceipts sendReceipts;
     private final Reminders reminders;
     private final List<WebFeature> pages;
@@ -209,7 +209,7 @@ final class Bot implements AutoCloseable {
         this.webCommands = new WebCommands(database, events, records, clock);
         this.totals = new KeptTotals(database, settings.rows(), changes::touch, clock);
         this.fileTotals = new KeptFileTotals(settings.rows(), clock);
-        this.receipts = new Receipts(datasets, fileTotals);
+        this.receipts = new ReceiptWriter(datasets, fileTotals);
         SenderMessages toSenders = new SenderMessages(mails, messages);
         this.sendReceipts = new SendReceipts(database, datasets, receipts, toSenders, events, clock);
         this.reminders = new Reminders(database, datasets, totals, toSenders, clock);

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.telegram.telegrambots.meta.api.objects.Update;
 
-/** Receipts and reminders, through a real SMTP server. February's files are due on 5 March at 15:00 UTC. */
+/** Reminders and receipts, through a real SMTP server. February's files are due on 5 March at 15:00 UTC. */
 class SenderMessagesTest {
     private static final long NORTH = 2002;
 

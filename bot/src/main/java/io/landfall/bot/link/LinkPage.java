@@ -9,7 +9,7 @@ import io.landfall.bot.file.SenderFiles.OwnFile;
 import io.landfall.bot.link.LinkView.Listed;
 import io.landfall.bot.link.LinkView.Owed;
 import io.landfall.bot.link.LinkView.Shown;
-import io.landfall.bot.receipt.Receipts;
+import io.landfall.bot.receipt.ReceiptWriter;
 import io.landfall.bot.rows.RejectPages;
 import io.landfall.bot.rows.RejectsView;
 import io.landfall.bot.schedule.DeliveryGrid;
@@ -41,7 +41,7 @@ public final class LinkPage implements WebFeature {
     private final Database database;
     private final SenderInbox inbox;
     private final KeptTotals totals;
-    private final Receipts receipts;
+    private final ReceiptWriter receipts;
     private final RejectPages rejects;
     private final Clock clock;
 
@@ -54,7 +54,7 @@ public final class LinkPage implements WebFeature {
             Database database,
             SenderInbox inbox,
             KeptTotals totals,
-            Receipts receipts,
+            ReceiptWriter receipts,
             RejectPages rejects,
             Clock clock) {
         this.gate = gate;
@@ -175,7 +175,8 @@ public final class LinkPage implements WebFeature {
     }
 
     private static Listed listed(Visit visit, FileView file) {
-        return new Listed(file.file().fileId(), name(visit, file.file().name()), Receipts.outcome(file), file.since());
+        return new Listed(
+                file.file().fileId(), name(visit, file.file().name()), ReceiptWriter.outcome(file), file.since());
     }
 
     private static String name(Visit visit, String path) {

@@ -16,7 +16,7 @@ final class OwnMessages {
             "(reading|sheet|left-out|text|format|incomplete|xlsx|xml|json|dbf|avro|parquet|zip|companion)\\..*"
                     + "|note\\.(missing-columns|unknown-columns|zip-left-out|oversized)"
                     + "|file\\.((missing|unexpected)-columns|(no|few|many)-rows|many-rejected|many-keys|checksum|no-checksum)"
-                    + "|correction\\.(note\\.(replaced|edited)|bad-lines?|too-long|none|not-taken|unknown-file)|wait\\.(rest|companions|data-file)|draft\\.no-table");
+                    + "|correction\\.(note\\.(replaced|edited)|bad-lines?|too-long|none|done|not-taken|unknown-file)|wait\\.(rest|companions|data-file)|draft\\.no-table");
 
     /** Messages that quote others, such as an answered question, may have one of these inside. */
     private static final Pattern FOREIGN = Pattern.compile(
@@ -26,12 +26,18 @@ final class OwnMessages {
     private static final Set<String> TECHNICAL =
             Set.of("reading.differs", "reading.headers", "reading.quotes", "reading.spelling", "reading.defect");
 
+    /** A file was declined in an answer. These have no values. */
+    private static final Set<String> DECLINED = Set.of("foreign.refused", "replace.refused", "answer.same-rows");
+
     private OwnMessages() {}
 
     /** The parts of a message that a sender may read. */
     static Stream<Message> in(Message message) {
         if (message.code().equals("common.all")) {
             return inside(message).flatMap(OwnMessages::in);
+        }
+        if (DECLINED.contains(message.code())) {
+            return Stream.of(message);
         }
         return Stream.of(message)
                 .filter(one -> OWN.matcher(one.code()).matches() && !TECHNICAL.contains(one.code()) && !isForeign(one))

@@ -53,7 +53,7 @@ public final class SendReceipts implements EventReaction {
     private final Database database;
     private final Datasets datasets;
     private final FileVersions files;
-    private final Receipts receipts;
+    private final ReceiptWriter receipts;
     private final SenderMessages messages;
     private final OutgoingEvents events;
     private final Clock clock;
@@ -62,7 +62,7 @@ public final class SendReceipts implements EventReaction {
     public SendReceipts(
             Database database,
             Datasets datasets,
-            Receipts receipts,
+            ReceiptWriter receipts,
             SenderMessages messages,
             OutgoingEvents events,
             Clock clock) {
@@ -115,7 +115,7 @@ public final class SendReceipts implements EventReaction {
         return String.join(
                 " ",
                 file.content(),
-                Receipts.outcome(file),
+                ReceiptWriter.outcome(file),
                 file.rows().stored() + "/" + file.rows().quarantined(),
                 file.sender());
     }
@@ -154,7 +154,7 @@ public final class SendReceipts implements EventReaction {
     private boolean settle(Transaction transaction, Pending pending) {
         Optional<FileView> newest = files.of(transaction, pending.fileId()).stream()
                 .findFirst()
-                .filter(file -> REPORTED.contains(Receipts.outcome(file))
+                .filter(file -> REPORTED.contains(ReceiptWriter.outcome(file))
                         && !digest(file).equals(pending.reported()));
         if (newest.isEmpty()) {
             return true;
@@ -185,7 +185,7 @@ public final class SendReceipts implements EventReaction {
     }
 
     private static boolean isInterim(FileView file, Pending pending) {
-        return Set.of("asking", "waiting").contains(Receipts.outcome(file))
+        return Set.of("asking", "waiting").contains(ReceiptWriter.outcome(file))
                 || (file.rows().quarantined() > 0 && pending.reported().startsWith(file.content() + " "));
     }
 

@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes receipts. One says nothing about any other file: a file that looks unusual beside others is simply stored. */
-public final class Receipts {
+public final class ReceiptWriter {
     private final Datasets datasets;
     private final KeptFileTotals totals;
 
     /** Takes its parts. */
-    public Receipts(Datasets datasets, KeptFileTotals totals) {
+    public ReceiptWriter(Datasets datasets, KeptFileTotals totals) {
         this.datasets = datasets;
         this.totals = totals;
     }
@@ -47,7 +47,7 @@ public final class Receipts {
                 .flatMap(OwnMessages::in)
                 .map(texts::said)
                 .distinct()
-                .map(Receipts::sentence)
+                .map(ReceiptWriter::sentence)
                 .toList();
         return new Receipt(
                 texts.get("receipt." + outcome, file.rows().quarantined()),
