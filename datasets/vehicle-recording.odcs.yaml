@@ -413,6 +413,13 @@ customProperties:
       form: recording-summary
       period: recording-overview
       title: {ru: Испытательный заезд}
+      labels:
+        speed_kmh: {ru: Скорость (км/ч)}
+        engine_rpm: {ru: Обороты двигателя (об/мин)}
+        engine_torque_nm: {ru: Крутящий момент (Н·м)}
+        coolant_temp_c: {ru: Температура антифриза (°C)}
+        brake_pressure_front_bar: {ru: Давление в передних тормозах (бар)}
+        accel_longitudinal_ms2: {ru: Продольное ускорение (м/с²)}
       columns:
         time: time
         phase: mode

@@ -251,7 +251,7 @@ public final class ReportJob implements AutoCloseable {
             return publish(request, reportId, ending, source, new FormQueries(session, rootPath, source));
         } catch (Exception e) { // Spark also throws undeclared checked exceptions
             time.explain(e);
-            new SealedParts(rootPath, source.contenders().files()).explain(e);
+            new SealedParts(source.contenders().files()).explain(e);
             throw e;
         }
     }

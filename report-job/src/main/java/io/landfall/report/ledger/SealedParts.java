@@ -12,16 +12,10 @@ import org.apache.spark.SparkThrowable;
 /** The parts with good rows that ledger entries name: what to do if a report can't read them. */
 public final class SealedParts {
 
-    private final Path root;
     private final List<LedgerEntry> entries;
 
-    /**
-     * Takes the entries of a report.
-     *
-     * @param root what the parts' paths are below
-     */
-    public SealedParts(Path root, List<LedgerEntry> entries) {
-        this.root = root;
+    /** Takes the entries of a report. */
+    public SealedParts(List<LedgerEntry> entries) {
         this.entries = entries;
     }
 

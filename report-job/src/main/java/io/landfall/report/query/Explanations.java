@@ -5,7 +5,6 @@ import static org.apache.spark.sql.functions.col;
 import static org.apache.spark.sql.functions.lit;
 import static org.apache.spark.sql.functions.struct;
 
-import io.landfall.contract.message.Message;
 import io.landfall.contract.message.StoredReason;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -48,41 +47,10 @@ final class Explanations {
         Object[] values = IntStream.range(0, row.size()).mapToObj(row::get).toArray();
         for (int column : columns) {
             if (values[column] instanceof Row stored) {
-                values[column] = localized(StoredReason.read(stored.getString(0), stored.getString(1)), language)
+                values[column] = StoredReason.read(stored.getString(0), stored.getString(1))
                         .in(language);
             }
         }
         return RowFactory.create(values);
-    }
-
-    /** Writes the patterns of dates as Russian forms do. */
-    private static Message localized(Message reason, String language) {
-        if (!language.equals("ru")) {
-            return reason;
-        }
-        if (reason.values().get("messages") instanceof List<?> parts) {
-            return reason.with(
-                    "messages",
-                    parts.stream()
-                            .map(part -> part instanceof Message message ? localized(message, language) : part)
-                            .toList());
-        }
-        if (reason.values().get("formats") instanceof List<?> patterns) {
-            return reason.with(
-                    "formats",
-                    patterns.stream()
-                            .map(pattern -> pattern instanceof String text ? inRussian(text) : pattern)
-                            .toList());
-        }
-        return reason;
-    }
-
-    private static String inRussian(String pattern) {
-        StringBuilder letters = new StringBuilder();
-        pattern.chars().forEach(letter -> {
-            int known = "yudMHhms".indexOf(letter == 'S' ? 's' : letter);
-            letters.append(known < 0 ? (char) letter : "ГГДМччмс".charAt(known));
-        });
-        return pattern.startsWith("ISO") || pattern.startsWith("epoch") ? pattern : letters.toString();
     }
 }
