@@ -2,8 +2,10 @@ package io.landfall.local.process;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
@@ -39,7 +41,7 @@ public interface Probe {
         return sending("127.0.0.1", port, HexFormat.of().parseHex("0000000804d2162f"));
     }
 
-    /** The kernel accepts connections for a process that hangs, so only a reply or an orderly close counts. */
+    /** The kernel accepts connections for a process that hangs, so it must reply or close the connection. */
     private static Probe sending(String host, ListenPort port, byte[] request) {
         return () -> {
             try (Socket socket = new Socket()) {
@@ -49,7 +51,7 @@ public interface Probe {
                 new BufferedInputStream(socket.getInputStream()).read();
                 return true;
             } catch (IOException e) {
-                return false;
+                return !(e instanceof SocketTimeoutException || e instanceof ConnectException);
             }
         };
     }

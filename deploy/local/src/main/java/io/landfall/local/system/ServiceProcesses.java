@@ -185,6 +185,9 @@ final class ServiceProcesses {
                 .environment(settings.forBot())
                 .prepare(settings::writeSecrets)
                 .listens(settings.port(Setting.PORT_WEB))
+                .probe(Probe.http(
+                        settings.web().listen().replaceFirst("^(0\\.0\\.0\\.0|::)$", "127.0.0.1"),
+                        settings.port(Setting.PORT_WEB)))
                 .readyWhen(this::checkBot, ProcessDefaults.START_TIMEOUT);
     }
 
