@@ -3,6 +3,7 @@ package io.landfall.job.event;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
+import org.apache.flink.api.connector.source.SourceEvent;
 import org.apache.flink.api.connector.source.SourceSplit;
 import org.apache.flink.api.connector.source.SplitEnumerator;
 import org.apache.flink.core.io.SimpleVersionedSerializer;
@@ -91,6 +92,11 @@ public final class SavedState<T> {
         @Override
         public void addReader(int subtask) {
             enumerator.addReader(subtask);
+        }
+
+        @Override
+        public void handleSourceEvent(int subtask, SourceEvent event) {
+            enumerator.handleSourceEvent(subtask, event);
         }
 
         @Override
