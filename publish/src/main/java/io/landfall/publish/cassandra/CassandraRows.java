@@ -3,9 +3,13 @@ package io.landfall.publish.cassandra;
 import static io.landfall.publish.targets.Queries.quoted;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.BatchStatement;
+import com.datastax.oss.driver.api.core.cql.BatchType;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.BoundStatementBuilder;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import com.datastax.oss.driver.api.core.time.TimestampGenerator;
 import io.landfall.contract.dataset.PublishRules.KeyTable;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
@@ -23,6 +27,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,13 +86,15 @@ final class CassandraRows {
             throws IOException, InterruptedException, SQLException {
         Map<String, String> places = schema.prepare(parts.columns(source));
         List<String> names = List.copyOf(places.keySet());
-        Map<String, String> cells = new LinkedHashMap<>();
-        places.values().forEach(place -> cells.put(quoted(place), "?"));
         // After a change of type, the old column must not keep the value of the row that is replaced.
-        names.forEach(name -> cells.putIfAbsent(quoted(name), "null"));
+        boolean hasOldColumns = !places.values().containsAll(names);
         PreparedStatement insert = session.prepare("INSERT INTO %s (%s) VALUES (%s) USING TTL ?"
                 .formatted(
-                        quoted(table.table()), String.join(", ", cells.keySet()), String.join(", ", cells.values())));
+                        quoted(table.table()),
+                        places.values().stream().map(place -> quoted(place)).collect(Collectors.joining(", ")),
+                        String.join(", ", Collections.nCopies(places.size(), "?"))));
+        PreparedStatement clear =
+                session.prepare("DELETE FROM " + quoted(table.table()) + " USING TIMESTAMP ? WHERE " + byKey());
         read(source, names, "", row -> {
             Instant sealedAt = sealed.get(row.getString("_file_id") + "-g" + row.getInt("_generation"));
             if (sealedAt != null) {
@@ -99,18 +106,39 @@ final class CassandraRows {
                     throw new UnpublishableException(Message.of("publish.no-key"));
                 }
                 values.add(CassandraTarget.secondsLeft(last, sealedAt));
-                send(insert.bind(values.toArray()));
+                BoundStatement written = insert.bind(values.toArray());
+                send(hasOldColumns || values.contains(null) ? withoutNulls(written, clear, values) : written, written);
             }
         });
         await();
     }
 
+    /**
+     * Deletes the old row and writes only the values that there are, in one atomic change. Each null would be a tombstone, and
+     * a read fails at 100,000 of them; the deletion beneath a live row does not count.
+     */
+    private BatchStatement withoutNulls(BoundStatement insert, PreparedStatement clear, List<@Nullable Object> values) {
+        BoundStatementBuilder sparse = new BoundStatementBuilder(insert);
+        for (int i = 0; i < values.size(); i++) {
+            if (values.get(i) == null) {
+                sparse = sparse.unset(i);
+            }
+        }
+        TimestampGenerator times = session.getContext().getTimestampGenerator();
+        List<@Nullable Object> key =
+                new ArrayList<>(values.subList(0, table.key().size()));
+        key.add(0, times.next());
+        return BatchStatement.newInstance(BatchType.UNLOGGED, clear.bind(key.toArray()), sparse.build())
+                .setQueryTimestamp(times.next());
+    }
+
+    private String byKey() {
+        return table.key().stream().map(name -> quoted(name) + " = ?").collect(Collectors.joining(" AND "));
+    }
+
     /** Removes the keys of a generation of a file. Keys that the table can't have are not in it. */
     void remove(String fileId, int generation, List<Part> old) throws IOException, InterruptedException, SQLException {
-        String statement = "DELETE FROM %s WHERE %s"
-                .formatted(
-                        quoted(table.table()),
-                        table.key().stream().map(name -> quoted(name) + " = ?").collect(Collectors.joining(" AND ")));
+        String statement = "DELETE FROM " + quoted(table.table()) + " WHERE " + byKey();
         for (Part part : old) {
             if (!parts.isThere(part)) {
                 LOG.warn("{} is no longer on HDFS; rows that only it had stay in {}", part.path(), table.table());
@@ -127,7 +155,8 @@ final class CassandraRows {
                     values.add(value(row, i));
                 }
                 if (schema.fitKey(values)) {
-                    send(delete.bind(values.toArray()));
+                    BoundStatement removed = delete.bind(values.toArray());
+                    send(removed, removed);
                 }
             });
             parts.forget();
@@ -160,10 +189,11 @@ final class CassandraRows {
         return value instanceof OffsetDateTime time ? time.toInstant() : value;
     }
 
-    private void send(BoundStatement statement) throws IOException, InterruptedException {
+    private void send(com.datastax.oss.driver.api.core.cql.Statement<?> statement, BoundStatement row)
+            throws IOException, InterruptedException {
         check();
         int bytes = 0;
-        for (ByteBuffer value : statement.getValues()) {
+        for (ByteBuffer value : row.getValues()) {
             bytes += value == null ? 0 : value.remaining();
         }
         int permits = Math.min(IN_FLIGHT, 1 + bytes / BYTES_PER_PERMIT);

@@ -10,6 +10,8 @@ import io.landfall.publish.ledger.PublishLedger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -95,5 +97,26 @@ class CassandraLimitsTest extends PublishedRowsFixture {
         }
         assertThat(problems()).isEmpty();
         assertThat(select("SELECT n, v FROM refused")).containsExactlyInAnyOrder("[n:1, v:'first']", "[n:4, v:'last']");
+    }
+
+    @Test
+    void readsAPartitionWith125000EmptyValuesAndKeepsNoValueThatWasEmptied() throws Exception {
+        publish(
+                1,
+                "{cassandra: {table: sparse}}",
+                "{name: p, logicalType: integer, required: true, primaryKey: true},"
+                        + " {name: n, logicalType: integer, required: true, primaryKey: true}");
+        String empty =
+                IntStream.range(0, 25).mapToObj(i -> ", NULL::INT AS e" + i).collect(Collectors.joining());
+        // Both are sealed at the same time, so the greater file id is the later one.
+        add("b.csv", "1 AS p, unnest(range(5000)) AS n, 'old' AS v" + empty);
+        assertThat(problems()).isEmpty();
+        add("a.csv", "1 AS p, 7::BIGINT AS n, NULL::VARCHAR AS v" + empty);
+        assertThat(problems()).isEmpty();
+
+        com.datastax.oss.driver.api.core.cql.ResultSet all = session.execute("SELECT * FROM sparse WHERE p = 1");
+        assertThat(all.getExecutionInfo().getWarnings()).isEmpty();
+        assertThat(all.all()).hasSize(5000);
+        assertThat(select("SELECT v FROM sparse WHERE p = 1 AND n IN (6, 7)")).containsExactly("[v:'old']", "[v:NULL]");
     }
 }
