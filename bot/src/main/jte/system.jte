@@ -5,6 +5,7 @@
 @import io.landfall.bot.file.FileStates
 @import io.landfall.bot.mail.MailFailures
 @import io.landfall.bot.mount.Mounts
+@import io.landfall.bot.service.ServiceText
 @import io.landfall.bot.service.Services
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.message.Message
@@ -37,7 +38,7 @@
     <p class="stored"><span class="state">${texts.get("system.well")}</span></p>
   @else
     @for(Services.Service service : services)
-      <p class="message failed"><span class="state">${texts.name("service", service.name())} ${texts.get("service." + service.state().name())}</span> @for(String line : texts.said(service.detail()).lines().toList())<br><bdi>${line}</bdi>@endfor</p>
+      <p class="message failed"><span class="state">${ServiceText.title(service.name(), texts)} ${ServiceText.standing(service.name(), service.state(), texts)}</span> @for(String line : texts.said(service.detail()).lines().toList())<br><bdi>${line}</bdi>@endfor</p>
     @endfor
   @endif
   <h2>${texts.get("today")}</h2>

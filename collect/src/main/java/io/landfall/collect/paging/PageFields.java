@@ -57,6 +57,6 @@ final class PageFields {
     }
 
     boolean suggestsMore() {
-        return values.values().stream().anyMatch(value -> !value.isEmpty() && !value.equals("0"));
+        return !values.isEmpty() && !values.containsValue("") && !values.containsValue("0");
     }
 }
