@@ -90,6 +90,12 @@ class SenderLinkTest {
     }
 
     @Test
+    void asksBeforeItOverwritesAFileWithTheSpellingOfMacOs() throws Exception {
+        offices.seal("North/маи\u0306.csv", "North", 3);
+        assertThat(put("ма\u0439.csv", "", "april").statusCode()).isEqualTo(409);
+    }
+
+    @Test
     void overwritesAFileOnlyIfItsOwnSenderSaysSo() throws Exception {
         assertThat(put("sales.csv", "", "march").statusCode()).isEqualTo(201);
         assertThat(get(link).body()).contains("sales.csv", "is being checked");

@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /** Reads what people type behind a verb in the chat, by the verb's arguments. */
-record TypedWords(Verb verb) {
+record TypedWords(Verb verb, BinaryOperator<String> idOfName) {
     /** Asks for all files that were sealed under another contract than now. */
     private static final String OLDER = "older";
 
@@ -24,6 +25,10 @@ record TypedWords(Verb verb) {
             "the sensor was off",
             Argument.PARALLELISM,
             "2");
+
+    TypedWords(Verb verb) {
+        this(verb, FileRef::idOf);
+    }
 
     /** The command as one would type it. */
     String example(String dataset) {
@@ -90,7 +95,7 @@ record TypedWords(Verb verb) {
     }
 
     /** An id stands for itself; of anything else the id is made as for a file of that name. */
-    private static String fileId(String dataset, String meant) {
-        return Argument.FILE_ID.accepts(meant) ? meant : FileRef.idOf(dataset, meant);
+    private String fileId(String dataset, String meant) {
+        return Argument.FILE_ID.accepts(meant) ? meant : idOfName.apply(dataset, meant);
     }
 }

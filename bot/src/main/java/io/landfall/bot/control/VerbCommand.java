@@ -4,6 +4,7 @@ import io.landfall.bot.command.BotCommand;
 import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.name.FileIds;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.contract.command.Argument;
@@ -68,7 +69,8 @@ public final class VerbCommand implements BotCommand {
             return unknown(text, words.get(0), names());
         }
         PendingCommand command = PendingCommand.of(("/" + verb.word() + " " + String.join(" ", words)).strip());
-        return typed.read(words)
+        return new TypedWords(verb, (dataset, name) -> FileIds.of(transaction, dataset, name))
+                .read(words)
                 .map(request -> commands.publish(transaction, asked, request, command))
                 .orElseGet(() -> usage(text.say(typed.wanted())));
     }

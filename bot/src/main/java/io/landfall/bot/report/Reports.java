@@ -1,11 +1,10 @@
 package io.landfall.bot.report;
 
-import java.util.stream.Stream;
-import io.landfall.bot.person.Person;
-import io.landfall.contract.answer.Replacing;
-import io.landfall.bot.report.figure.Figures;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.event.EventReaction;
+import io.landfall.bot.person.Person;
+import io.landfall.bot.report.figure.Figures;
+import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Document;
 import io.landfall.contract.event.EventData.ReportReady;
@@ -20,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The reports that there are, by the events that announce them. */
 public final class Reports implements EventReaction {
@@ -42,8 +42,14 @@ public final class Reports implements EventReaction {
     public void react(Transaction transaction, StageEvent event) {
         if (event.data() instanceof ReportReady ready) {
             keep(transaction, new Stored(ready, event.time()));
-        } else if (event.data() instanceof EventData.FileWithdrawn withdrawn && Replacing.successor(withdrawn.coded()).isEmpty()) {
-transaction.update("update report set withdrawal_at = least(withdrawal_at, ?) where dataset = ? and file_id = '' and made_at between ? and ?", event.time(), withdrawn.file().dataset(), withdrawn.arrivedAt(), event.time().plus(Standings.MAX_REPORT_TIME));
+        } else if (event.data() instanceof EventData.FileWithdrawn withdrawn
+                && Replacing.successor(withdrawn.coded()).isEmpty()) {
+            transaction.update(
+                    "update report set withdrawal_at = least(withdrawal_at, ?) where dataset = ? and file_id = '' and made_at between ? and ?",
+                    event.time(),
+                    withdrawn.file().dataset(),
+                    withdrawn.arrivedAt(),
+                    event.time().plus(Standings.MAX_REPORT_TIME));
             transaction.update(
                     "delete from report where file_id = ?", withdrawn.file().fileId());
         }
@@ -63,7 +69,8 @@ transaction.update("update report set withdrawal_at = least(withdrawal_at, ?) wh
         }
         transaction.update("delete from report where report_id = ?", report.reportId());
         transaction.update(
-                "insert into report (dataset, report_id, file_id, made_at, body) values (?, ?, ?, ?, ?)", report.dataset(),
+                "insert into report (dataset, report_id, file_id, made_at, body) values (?, ?, ?, ?, ?)",
+                report.dataset(),
                 report.reportId(),
                 fileId,
                 made.at(),
@@ -77,32 +84,57 @@ transaction.update("update report set withdrawal_at = least(withdrawal_at, ?) wh
     }
 
     /** A page of those that a person sees, the newest first. */
-List<Made> newest(Transaction transaction, Person person, int from, int max) {
-return transaction.query("select body from report where ? or dataset = any(?) order by made_at desc, report_id offset ? limit ?", this::read, person.seesAll(), person.datasets().toArray(String[]::new), from, max);
-}
+    List<Made> newest(Transaction transaction, Person person, int from, int max) {
+        return transaction.query(
+                "select body from report where ? or dataset = any(?) order by made_at desc, report_id offset ? limit ?",
+                this::read,
+                person.seesAll(),
+                person.datasets().toArray(String[]::new),
+                from,
+                max);
+    }
 
-/** Later reports of several files, of the same file, or of files with these names; the newest first. */
-List<Made> later(Transaction transaction, Made made, List<String> names) {
-String dataset = made.report().dataset();
-String[] ids = Stream.concat(Stream.of("", made.report().file().map(FileRef::fileId).orElse("")), names.stream().map(name -> FileRef.idOf(dataset, name))).toArray(String[]::new);
-return transaction.query("select body from report where dataset = ? and made_at > ? and file_id = any(?) and report_id <> ? order by made_at desc", this::read, dataset, made.at(), ids, made.report().reportId());
-}
+    /** Later reports of several files, of the same file, or of files with these names; the newest first. */
+    List<Made> later(Transaction transaction, Made made, List<String> names) {
+        String dataset = made.report().dataset();
+        String[] ids = Stream.concat(
+                        Stream.of("", made.report().file().map(FileRef::fileId).orElse("")),
+                        names.stream().flatMap(name -> FileRef.idsOf(dataset, name).stream()))
+                .toArray(String[]::new);
+        return transaction.query(
+                "select body from report where dataset = ? and made_at > ? and file_id = any(?) and report_id <> ? order by made_at desc",
+                this::read,
+                dataset,
+                made.at(),
+                ids,
+                made.report().reportId());
+    }
 
-/** For each of some reports, whether it is current. */
-public List<Standing> standings(Transaction transaction, List<Made> made) { return Standings.of(transaction, this, made); }
+    /** For each of some reports, whether it is current. */
+    public List<Standing> standings(Transaction transaction, List<Made> made) {
+        return Standings.of(transaction, this, made);
+    }
 
-/** What a report was made of, as far as that is known. */
-Optional<ReportBasis> basis(Transaction transaction, ReportReady report) {
-return transaction.first("select basis from report where report_id = ? and basis <> ''", row -> Json.read(row.getBytes(1), ReportBasis.class), report.reportId())
-.or(() -> report.file().map(file -> new ReportBasis(Set.of(file.key()), "", Optional.empty(), Set.of())));
-}
+    /** What a report was made of, as far as that is known. */
+    Optional<ReportBasis> basis(Transaction transaction, ReportReady report) {
+        return transaction
+                .first(
+                        "select basis from report where report_id = ? and basis <> ''",
+                        row -> Json.read(row.getBytes(1), ReportBasis.class),
+                        report.reportId())
+                .or(() ->
+                        report.file().map(file -> new ReportBasis(Set.of(file.key()), "", Optional.empty(), Set.of())));
+    }
 
-/** The figures of a report, if they are kept. */
-Optional<Figures> figures(Transaction transaction, ReportReady report) {
-return transaction.first("select figures from report where report_id = ? and figures is not null", row -> Json.read(row.getBytes(1), Figures.class), report.reportId());
-}
+    /** The figures of a report, if they are kept. */
+    Optional<Figures> figures(Transaction transaction, ReportReady report) {
+        return transaction.first(
+                "select figures from report where report_id = ? and figures is not null",
+                row -> Json.read(row.getBytes(1), Figures.class),
+                report.reportId());
+    }
 
-/** The newest revision of that of one generation of a file, if there is one. */
+    /** The newest revision of that of one generation of a file, if there is one. */
     public List<Made> of(Transaction transaction, FileRef file) {
         return transaction.query("select body from report where file_id = ?", this::read, file.fileId()).stream()
                 .filter(made -> made.report().file().equals(Optional.of(file)))
@@ -113,7 +145,7 @@ return transaction.first("select figures from report where report_id = ? and fig
     }
 
     /** The report with an id. */
-public Optional<Made> find(Transaction transaction, String reportId) {
+    public Optional<Made> find(Transaction transaction, String reportId) {
         return transaction.first("select body from report where report_id = ?", this::read, reportId);
     }
 

@@ -3,12 +3,12 @@ package io.landfall.bot.upload;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.name.FileIds;
 import io.landfall.bot.upload.RefusedUploadException.Reason;
 import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.layout.CorrectionName;
-import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.sender.Sender;
 import io.landfall.contract.text.Glob;
@@ -141,7 +141,7 @@ public final class SenderInbox {
     }
 
     /** A file that the job would not take is refused at once, as its sender would wait in vain. */
-    private static Stored named(DatasetContract contract, String folder, String name) throws RefusedUploadException {
+    private Stored named(DatasetContract contract, String folder, String name) throws RefusedUploadException {
         if (!InboxFolder.problem("", name).isEmpty() || InboxNames.isIgnored(name) || name.indexOf('\uFFFD') >= 0) {
             throw new RefusedUploadException(Reason.NAME);
         }
@@ -159,7 +159,8 @@ public final class SenderInbox {
         if (!isCorrection && isData && !matches.test(rules.include())) {
             throw new RefusedUploadException(Reason.PATTERN, name, String.join(", ", rules.include()));
         }
-        return new Stored(path, FileRef.idOf(contract.dataset(), path), isData);
+        return new Stored(
+                path, database.inTurn(transaction -> FileIds.of(transaction, contract.dataset(), path)), isData);
     }
 
     private void checkRate(String dataset, String sender) throws RefusedUploadException {

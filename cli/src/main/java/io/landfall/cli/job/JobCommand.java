@@ -4,7 +4,6 @@ import io.landfall.cli.context.CommandContext;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.hdfs.WebHdfs;
-import io.landfall.contract.layout.FileRef;
 import io.landfall.deployer.control.DatasetLookup;
 import io.landfall.deployer.control.FileLookup;
 import io.landfall.deployer.status.Installation;
@@ -103,7 +102,8 @@ public final class JobCommand implements Callable<Integer> {
                 // The bot also knows files that wait in the inbox, which the ledger does not.
                 arguments.put(
                         Argument.FILE_ID.key(),
-                        file.filter(Argument.FILE_ID::accepts).orElse(FileRef.idOf(dataset.get(), file.get())));
+                        file.filter(Argument.FILE_ID::accepts)
+                                .orElse(new FileLookup(hdfs).idOf(dataset.get(), file.get())));
             } else if (file.isPresent()) {
                 arguments.put(Argument.FILE_ID.key(), new FileLookup(hdfs).find(dataset.get(), file.get()));
             }

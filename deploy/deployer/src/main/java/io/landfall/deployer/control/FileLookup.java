@@ -90,6 +90,14 @@ public final class FileLookup {
                 + (near.isEmpty() ? "; ./landfall status lists them" : "; did you mean\n" + describe(near, names)));
     }
 
+    /** The id for a whole name in any spelling, also of a file that has not arrived. */
+    public String idOf(String dataset, String name) throws IOException, InterruptedException {
+        List<String> ids = FileRef.idsOf(dataset, name);
+        return ids.size() == 1
+                ? ids.get(0)
+                : ids.stream().filter(known(dataset)::containsKey).findFirst().orElse(ids.get(0));
+    }
+
     /** The newest trace of each file, by id. */
     private Map<String, Trace> known(String dataset) throws IOException, InterruptedException {
         Map<String, Trace> known = new TreeMap<>();
