@@ -37,6 +37,9 @@ public final class Database implements AutoCloseable {
 
     private final String url;
     private final Properties properties = new Properties();
+    /** Fair, so that a page does not wait for a whole burst of events. */
+    private final ReentrantLock inUse = new ReentrantLock(true);
+
     private final ReentrantLock queue = new ReentrantLock(true);
     private @Nullable Connection connection;
 
@@ -144,7 +147,16 @@ public final class Database implements AutoCloseable {
      *
      * @throws DatabaseException if the database failed
      */
-    public synchronized <T> T inTransaction(Function<Transaction, T> work) {
+    public <T> T inTransaction(Function<Transaction, T> work) {
+        inUse.lock();
+        try {
+            return commit(work);
+        } finally {
+            inUse.unlock();
+        }
+    }
+
+    private <T> T commit(Function<Transaction, T> work) {
         Transaction transaction;
         T result;
         boolean committed = false;
@@ -184,8 +196,13 @@ public final class Database implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        discard();
+    public void close() {
+        inUse.lock();
+        try {
+            discard();
+        } finally {
+            inUse.unlock();
+        }
     }
 
     private Connection connection() throws SQLException {
