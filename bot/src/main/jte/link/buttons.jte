@@ -13,7 +13,7 @@
   <h2>${texts.get("link.title")}</h2>
   <p>${texts.get("link.about")} @if(!isPublic)${texts.get("link.local")}@endif</p>
   <div id="new-link" class="message" data-keep="link" hidden>
-    <label>${texts.get("link.once")} <input type="text" readonly></label>
+    <label>${texts.get("link.once")} <textarea readonly></textarea></label>
     <button id="copy-link" class="main" data-copied="${texts.get("link.copied")}">${texts.get("link.copy")}</button>
   </div>
   @if(madeAt.isPresent())<p>${texts.get("link.since")} <time datetime="${texts.iso(madeAt.get())}"></time></p>@endif

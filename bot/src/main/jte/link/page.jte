@@ -10,7 +10,9 @@
     @if(!view.owed().isEmpty())
       <h2>${texts.get("link.expected")}</h2>
       <ul class="entries">
-        @for(LinkView.Owed owed : view.owed())
+        !{int older = Math.max(0, view.owed().size() - 2);}
+        @if(older > 0)<li><small>${texts.get("link.older", String.join(", ", view.owed().stream().limit(older).map(LinkView.Owed::period).toList()))}</small></li>@endif
+        @for(LinkView.Owed owed : view.owed().subList(older, view.owed().size()))
           <li><b>${owed.period()}</b>
             @if(owed.due().isPresent())<span class="${owed.isLate() ? "overdue" : ""}">${texts.get(owed.isLate() ? "link.late" : "link.due")} <time datetime="${texts.iso(owed.due().get())}">${texts.moment(owed.due().get())}</time></span>@endif</li>
         @endfor

@@ -14,7 +14,7 @@
     <div class="reject" role="group" aria-labelledby="line-${line.row().row()}" data-row="${line.row().row()}" data-line="${line.place().line()}">
       <p><b id="line-${line.row().row()}">${texts.get("rejects.line", texts.said(line.place().inWords()))}</b>
         <small><bdi>${String.join(" · ", others.stream().filter(cell -> !cell.isLong() && !cell.text().isBlank()).limit(4).map(RejectsView.Cell::text).toList())}</bdi></small></p>
-      <p class="sentence"><bdi>${texts.said(line.reason())}</bdi></p>
+      <p><bdi>${texts.said(line.reason())}</bdi></p>
       @for(RejectsView.Cell cell : faulty)
         @template.cell(cell = cell)
       @endfor

@@ -2,7 +2,7 @@
 // The owner's buttons for the link of a sender. The link is in no page, only in the answer that makes it.
 {
   const show = (link) => {
-    const field = document.querySelector("#new-link input");
+    const field = document.querySelector("#new-link textarea");
     document.getElementById("new-link").hidden = !link;
     field.value = link;
     field.select();
@@ -17,7 +17,7 @@
       show(answer.headers.get("Landfall-Link") ?? "");
       refresh();
     } else if (target.id === "copy-link") {
-      document.querySelector("#new-link input").select();
+      document.querySelector("#new-link textarea").select();
       if (document.execCommand("copy")) { // navigator.clipboard needs HTTPS
         tell(target.dataset.copied);
       }
