@@ -31,7 +31,8 @@ public final class Secrets {
     /** The bot's, which a chat has to know. */
     public static final String TOKEN = "4711:AA-token-of-the-bot";
 
-    private static final List<String> ALL = List.of(TOKEN, "password-of-the-database", "password-of-the-mail");
+    private static final List<String> ALL =
+            List.of(TOKEN, "password-of-the-database", "password-of-the-mail", "code-of-a-link");
 
     private Secrets() {}
 
@@ -44,7 +45,7 @@ public final class Secrets {
             seen.put(process.pid() + " arguments", text(proc.resolve("cmdline")));
             seen.put(process.pid() + " environment", text(proc.resolve("environ")));
         }
-        for (String page : List.of("", "datasets", "reports", "system")) {
+        for (String page : List.of("", "datasets", "reports", "system", "send/" + ALL.get(3))) {
             seen.put("page /" + page, get(cluster.system().pageAddress().resolve("/" + page)));
         }
         seen.put("events", events(cluster.system().settings().bootstrapServers()));
@@ -66,7 +67,7 @@ public final class Secrets {
     }
 
     /** Settings with all of them. */
-    public static Map<String, String> settings(URI telegram) {
+    public static Map<String, String> settings(URI telegram, int mailPort) {
         Map<Setting, String> settings = Map.of(
                 Setting.TELEGRAM_TOKEN,
                 TOKEN,
@@ -77,7 +78,7 @@ public final class Secrets {
                 Setting.BOT_DATABASE_PASSWORD,
                 ALL.get(1),
                 Setting.MAIL_SERVER,
-                "smtp://landfall@127.0.0.1:1",
+                "smtp://127.0.0.1:" + mailPort,
                 Setting.MAIL_PASSWORD,
                 ALL.get(2),
                 Setting.MAIL_FROM,

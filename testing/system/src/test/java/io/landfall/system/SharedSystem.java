@@ -2,9 +2,12 @@ package io.landfall.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
 import io.landfall.chat.ChatServer;
 import io.landfall.contract.settings.Setting;
 import io.landfall.system.LocalCluster.Said;
+import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -28,6 +31,7 @@ public final class SharedSystem implements AutoCloseable {
 
     private final Path folder;
     private final ChatServer telegram;
+    private final GreenMail mail = new GreenMail(ServerSetup.SMTP.dynamicPort());
     private final LocalCluster cluster;
     private @Nullable Said demo;
 
@@ -39,7 +43,9 @@ public final class SharedSystem implements AutoCloseable {
             Files.copy(Path.of("../../datasets", name), datasets.resolve(name));
         }
         telegram = ChatServer.start(0, folder.resolve("chat"), Secrets.TOKEN);
-        Map<String, String> settings = new TreeMap<>(Secrets.settings(telegram.address()));
+        mail.start();
+        Map<String, String> settings = new TreeMap<>(
+                Secrets.settings(telegram.address(), mail.getSmtp().getPort()));
         settings.put(Setting.METRICS.variable(), "on");
         settings.put(Setting.DATASETS.variable(), datasets.toString());
         settings.put(Setting.RANGE_SIZE.variable(), "256KB");
@@ -70,6 +76,11 @@ public final class SharedSystem implements AutoCloseable {
         return telegram.address();
     }
 
+    /** What its mail server has received. */
+    public List<MimeMessage> mails() {
+        return List.of(mail.getReceivedMessages());
+    }
+
     /** Starts it with the demonstration, unless that was done; returns what the command printed. */
     public Said demo() {
         if (demo == null) {
@@ -79,15 +90,9 @@ public final class SharedSystem implements AutoCloseable {
         return demo;
     }
 
-    /** From its next start on, it spends no time on metrics, detailed logs and mail. */
+    /** From its next start on, it spends no time on metrics, detailed logs and mailed reports. */
     public void useDefaults() {
-        List.of(
-                        Setting.METRICS,
-                        Setting.LOG_LEVEL,
-                        Setting.MAIL_SERVER,
-                        Setting.MAIL_PASSWORD,
-                        Setting.MAIL_FROM,
-                        Setting.MAIL_TO)
+        List.of(Setting.METRICS, Setting.LOG_LEVEL, Setting.MAIL_PASSWORD, Setting.MAIL_TO)
                 .forEach(cluster::unset);
     }
 
@@ -95,6 +100,8 @@ public final class SharedSystem implements AutoCloseable {
     public void close() throws IOException {
         try (telegram) {
             cluster.close();
+        } finally {
+            mail.stop();
         }
     }
 }

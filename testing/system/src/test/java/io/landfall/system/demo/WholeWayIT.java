@@ -416,6 +416,14 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
 
     @Test
     @Order(10)
+    void leadsASenderFromTheirLinkToTheirReceiptOnAPhone() throws Exception {
+        try (Browser browser = Browser.start(folder.resolve("sender"), false)) {
+            new SenderTrial(shared, browser).run();
+        }
+    }
+
+    @Test
+    @Order(10)
     void buildsAScheduledReportByMonthAndProductWithoutSql() throws Exception {
         try (Browser browser = Browser.start(folder.resolve("builder"), false)) {
             new BuilderTrial(browser, cluster.system().pageAddress(), folder).run();
