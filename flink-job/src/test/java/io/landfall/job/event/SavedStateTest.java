@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.landfall.job.parsing.RangeSplit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.flink.api.connector.source.SourceEvent;
 import org.apache.flink.api.connector.source.SplitEnumerator;
 import org.apache.flink.core.io.SimpleVersionedSerializer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** A state that can't be read fails the job when the source starts, and not before, where Flink would only log it. */
@@ -53,5 +57,42 @@ class SavedStateTest {
             throw new IllegalStateException("no use for " + state);
         });
         assertThatThrownBy(enumerator::start).hasRootCauseMessage("no use for x");
+    }
+
+    @Test
+    void passesEventsOfReadersOn() {
+        List<SourceEvent> received = new ArrayList<>();
+        SourceEvent event = new Signal();
+        SavedState.of("").enumerator(state -> new Receiving(received)).handleSourceEvent(0, event);
+        assertThat(received).containsExactly(event);
+    }
+
+    private record Signal() implements SourceEvent {}
+
+    private record Receiving(List<SourceEvent> received) implements SplitEnumerator<RangeSplit, String> {
+        @Override
+        public void handleSourceEvent(int subtask, SourceEvent event) {
+            received.add(event);
+        }
+
+        @Override
+        public void start() {}
+
+        @Override
+        public void handleSplitRequest(int subtask, @Nullable String host) {}
+
+        @Override
+        public void addSplitsBack(List<RangeSplit> splits, int subtask) {}
+
+        @Override
+        public void addReader(int subtask) {}
+
+        @Override
+        public String snapshotState(long checkpoint) {
+            return "";
+        }
+
+        @Override
+        public void close() {}
     }
 }
