@@ -71,7 +71,8 @@ class HundredSendersIT {
             for (Future<Duration> receipt : receipts) {
                 seconds.add(receipt.get().toSeconds());
             }
-            System.out.println("Receipts on the page, s: " + spread(seconds) + "; owner's pages, ms: " + spread(owner));
+            System.out.println("Seconds to a receipt: " + spread(seconds));
+            System.out.println("Milliseconds for the owner: " + spread(owner));
         } finally {
             threads.shutdownNow();
         }
