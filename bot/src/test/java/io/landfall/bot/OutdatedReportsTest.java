@@ -81,7 +81,10 @@ class OutdatedReportsTest {
                 .doesNotContain("february", "march", "south.csv");
 
         Map<String, String> again = again("r1");
-        assertThat(again).containsAllEntriesOf(JANUARY).containsEntry("revision", "2");
+        assertThat(again)
+                .containsAllEntriesOf(JANUARY)
+                .containsEntry("revision", "2")
+                .containsEntry("form", "table-totals");
         report(
                 "r2",
                 again,

@@ -17,16 +17,16 @@ final class ReportRequests {
 
     private ReportRequests() {}
 
-    /** What a report was asked for with, without its revision; its days, if its command is not known. */
+    /** What a report was asked for with, with its form and without its revision; its days, if its command is not known. */
     static Request of(Transaction transaction, ReportReady report) {
-        Request request = Verb.REPORT.with(Argument.DATASET, report.dataset());
+        Request request = Verb.REPORT.with(Argument.DATASET, report.dataset()).with(Argument.FORM, report.form());
         if (report.file().isPresent()) {
             return request.with(Argument.FILES, pattern(report.file().get().name()));
         }
         return report.commandId()
                 .flatMap(id -> transaction.first(
                         "select arguments from command_record where command_id = ? and arguments <> ''",
-                        row -> read(row.getString(1)),
+                        row -> read(row.getString(1)).with(Argument.FORM, report.form()),
                         id))
                 .orElse(request.with(Argument.FROM, report.from()).with(Argument.TO, report.to()));
     }

@@ -97,8 +97,7 @@ final class Standings {
                                 .filter(name -> !name.isEmpty())
                                 .toList())
                 .stream()
-                .filter(later -> later.report().form().equals(report.form())
-                        && (!changes.isEmpty() || later.report().revision() > report.revision())
+                .filter(later -> (!changes.isEmpty() || later.report().revision() > report.revision())
                         && request(later).equals(again))
                 .findFirst();
         return new Standing(

@@ -31,7 +31,10 @@ public record Figures(List<Figure> all, boolean isComplete) {
     private record Place(String table, List<String> row, String column) {
         /** Captions contain the table's number and its days, which may change. */
         static Place of(Figure figure) {
-            return new Place(figure.table().replaceAll("(Table|Таблица)\\h\\d+|\\d+([.-]\\d+){2}", ""), figure.row(), figure.column());
+            return new Place(
+                    figure.table().replaceAll("(Table|Таблица)\\h\\d+|\\d+([.-]\\d+){2}", ""),
+                    figure.row(),
+                    figure.column());
         }
     }
 

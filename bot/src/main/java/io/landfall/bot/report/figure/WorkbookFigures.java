@@ -31,7 +31,8 @@ import org.dhatim.fastexcel.reader.Sheet;
 
 /**
  * Reads the figures of a report from its workbook, which the reports of every release have. Empty lines separate tables. Before
- * a table's first number, a line with one text is its caption, and lines with more are its head.
+ * a table's first number, a line with one text is its caption, and lines with more are its head. Below the head, a line
+ * with one text names a group of rows.
  */
 public final class WorkbookFigures {
     /** More figures of a report are not read. */
@@ -42,11 +43,17 @@ public final class WorkbookFigures {
     private static final Pattern LITERALS = Pattern.compile("\"[^\"]*\"|\\[[^]]*]|\\\\.");
     private static final Pattern DECIMALS = Pattern.compile("0\\.(0+)");
 
+    /** Formats that a workbook names only by their number. */
+    private static final Map<Integer, String> BUILT_IN = Map.of(
+            2, "0.00", 4, "0.00", 9, "0%", 10, "0.00%", 14, "d", 17, "my", 21, "h:m", 22, "d h:m", 46, "h:m", 49, "@");
+
     private final List<Figures.Figure> figures = new ArrayList<>();
     private final List<NavigableMap<Integer, String>> head = new ArrayList<>();
     private String sheetName = "";
-private String caption = "";
+    private String caption = "";
+    private String group = "";
     private int lastLine;
+    private int rowsOfGroup;
     private int rowsOfTable;
 
     private WorkbookFigures() {}
@@ -73,7 +80,7 @@ private String caption = "";
 
     private void addSheet(Sheet sheet) throws IOException {
         sheetName = sheet.getName();
-caption = sheetName;
+        caption = sheetName;
         lastLine = -1;
         try (Stream<Row> rows = sheet.openStream()) {
             rows.takeWhile(row -> figures.size() <= MAX_FIGURES).forEach(this::addLine);
@@ -90,6 +97,7 @@ caption = sheetName;
         if (row.getRowNum() != lastLine + 1) {
             head.clear();
             rowsOfTable = 0;
+            beginGroup("");
         }
         lastLine = row.getRowNum();
         if (rowsOfTable == 0 && numbersTheColumns(cells)) {
@@ -97,6 +105,9 @@ caption = sheetName;
         }
         if (cells.stream().anyMatch(WorkbookFigures::isFigure)) {
             addFigures(cells);
+        } else if (cells.size() == 1
+                && (rowsOfTable > 0 || !head.isEmpty() || format(cells.get(0)).equals("@"))) {
+            beginGroup(label(cells.get(0)));
         } else if (rowsOfTable == 0 && !format(cells.get(0)).equals("@")) { // the format of texts below the head
             addHead(cells);
         }
@@ -109,10 +120,15 @@ caption = sheetName;
                         .allMatch(i -> label(cells.get(i)).equals(Integer.toString(i + 1)));
     }
 
+    private void beginGroup(String name) {
+        group = name;
+        rowsOfGroup = 0;
+    }
+
     private void addHead(List<Cell> cells) {
         if (cells.size() == 1 && head.isEmpty()) {
             String text = label(cells.get(0));
-caption = text.startsWith(sheetName) ? text : sheetName + ": " + text;
+            caption = text.startsWith(sheetName) ? text : sheetName + ": " + text;
             return;
         }
         NavigableMap<Integer, String> line = new TreeMap<>();
@@ -123,13 +139,16 @@ caption = text.startsWith(sheetName) ? text : sheetName + ": " + text;
     /** A row is named by its cells before the first figure. A leading integer is a code or a year, unless it counts the rows. */
     private void addFigures(List<Cell> cells) {
         rowsOfTable++;
+        rowsOfGroup++;
         int end = cells.size() > 1 && label(cells.get(0)).matches("\\d+") ? 1 : 0;
         while (end < cells.size() && !isFigure(cells.get(end))) {
             end++;
         }
-        int begin = end > 1 && label(cells.get(0)).equals(Integer.toString(rowsOfTable)) ? 1 : 0;
-        List<String> labels =
-                cells.subList(begin, end).stream().map(WorkbookFigures::label).toList();
+        int begin = end > 1 && label(cells.get(0)).matches(rowsOfTable + "|" + rowsOfGroup) ? 1 : 0;
+        List<String> labels = Stream.concat(
+                        Stream.of(group).filter(name -> !name.isEmpty()),
+                        cells.subList(begin, end).stream().map(WorkbookFigures::label))
+                .toList();
 
         for (Cell cell : cells.subList(end, cells.size())) {
             if (isFigure(cell)) {
@@ -149,7 +168,7 @@ caption = text.startsWith(sheetName) ? text : sheetName + ": " + text;
                 names.add(name.getValue());
             }
         }
-        return String.join(", ", names);
+        return names.isEmpty() && index > 1 ? "#" + (index + 1) : String.join(", ", names);
     }
 
     private static boolean isFigure(Cell cell) {
@@ -157,7 +176,9 @@ caption = text.startsWith(sheetName) ? text : sheetName + ": " + text;
     }
 
     private static String format(Cell cell) {
-        return LITERALS.matcher(Objects.requireNonNullElse(cell.getDataFormatString(), ""))
+        return LITERALS.matcher(Objects.requireNonNullElse(
+                        cell.getDataFormatString(),
+                        BUILT_IN.getOrDefault(Objects.requireNonNullElse(cell.getDataFormatId(), 0), "")))
                 .replaceAll("")
                 .toLowerCase(Locale.ROOT);
     }
