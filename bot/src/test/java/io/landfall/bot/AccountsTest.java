@@ -1,9 +1,5 @@
 package io.landfall.bot;
 
-import java.nio.file.Files;
-import io.landfall.contract.event.EventData;
-import java.util.Optional;
-import io.landfall.contract.layout.FileRef;
 import static io.landfall.bot.PublicPages.PASSWORD;
 import static io.landfall.bot.PublicPages.find;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.bot.PublicPages.Visitor;
 import io.landfall.bot.text.Texts;
 import io.landfall.chat.Browser;
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.layout.FileRef;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.time.Duration;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -168,24 +168,40 @@ class AccountsTest {
         assertThat(boris.get(late).statusCode()).isEqualTo(401);
     }
 
-    @Test void letsAPersonWithOneDatasetWorkInItButNotReachOthersThroughIt() throws Exception {
-Visitor limited = pages.visitor().join(admin().invite("role", "sender", "datasets", "climate-daily"), "Boris");
-FileRef file = TestEvents.file("weather.csv");
-pages.lone.take(TestEvents.wholeWay(file));
-pages.lone.take(List.of(TestEvents.ready(Optional.of(file), List.of(TestEvents.document("pdf")), Optional.empty())));
-pages.lone.answerCommands(any -> "done", EventData.Outcome.DONE);
-Files.createDirectories(folder.resolve("inbox"));
+    @Test
+    void letsAPersonWithOneDatasetWorkInItButNotReachOthersThroughIt() throws Exception {
+        Visitor limited = pages.visitor().join(admin().invite("role", "sender", "datasets", "climate-daily"), "Boris");
+        FileRef file = TestEvents.file("weather.csv");
+        pages.lone.take(TestEvents.wholeWay(file));
+        pages.lone.take(
+                List.of(TestEvents.ready(Optional.of(file), List.of(TestEvents.document("pdf")), Optional.empty())));
+        pages.lone.answerCommands(any -> "done", EventData.Outcome.DONE);
+        Files.createDirectories(folder.resolve("inbox"));
 
-for (String path : List.of("/", "/reports", "/files/" + file.key())) { assertThat(limited.get(path).body()).as(path).contains("weather.csv").doesNotContain("climate-hourly", "/tables"); }
-assertThat(limited.get("/reports/climate-daily-r1/changes").statusCode()).isEqualTo(200);
-assertThat(limited.post("/files/" + file.key() + "/reprocess").body()).isEqualTo("done");
-assertThat(limited.ask("PUT", "/inbox/climate-daily/a.csv", "a", "1").statusCode()).isEqualTo(204);
-assertThat(limited.ask("PUT", "/inbox/climate-daily/..%2Fclimate-hourly%2Fa.csv").statusCode()).isEqualTo(400);
-assertThat(limited.get("/?dataset=climate-hourly").statusCode()).isEqualTo(404);
-for (String path : List.of("/reports", "/files/" + file.key() + "/move", "/datasets/climate-daily/join")) { assertThat(limited.post(path, "dataset", "climate-hourly", "name", "other.csv").statusCode()).as(path).isEqualTo(403); }
-}
+        for (String path : List.of("/", "/reports", "/files/" + file.key())) {
+            assertThat(limited.get(path).body())
+                    .as(path)
+                    .contains("weather.csv")
+                    .doesNotContain("climate-hourly", "/tables");
+        }
+        assertThat(limited.get("/reports/climate-daily-r1/changes").statusCode())
+                .isEqualTo(200);
+        assertThat(limited.post("/files/" + file.key() + "/reprocess").body()).isEqualTo("done");
+        assertThat(limited.ask("PUT", "/inbox/climate-daily/a.csv", "a", "1").statusCode())
+                .isEqualTo(204);
+        assertThat(limited.ask("PUT", "/inbox/climate-daily/..%2Fclimate-hourly%2Fa.csv")
+                        .statusCode())
+                .isEqualTo(400);
+        assertThat(limited.get("/?dataset=climate-hourly").statusCode()).isEqualTo(404);
+        for (String path : List.of("/reports", "/files/" + file.key() + "/move", "/datasets/climate-daily/join")) {
+            assertThat(limited.post(path, "dataset", "climate-hourly", "name", "other.csv")
+                            .statusCode())
+                    .as(path)
+                    .isEqualTo(403);
+        }
+    }
 
-@Test
+    @Test
     @Tag("long")
     void worksInABrowserInBothLanguages() throws Exception {
         try (Browser browser = Browser.start(folder.resolve("browser"), false)) {

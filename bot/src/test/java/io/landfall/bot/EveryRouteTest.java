@@ -1,10 +1,8 @@
 package io.landfall.bot;
 
-import java.util.Optional;
-import io.landfall.contract.event.EventData;
-import java.time.LocalDate;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
@@ -12,9 +10,11 @@ import io.landfall.contract.reading.Question;
 import io.landfall.contract.text.SecretCode;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -30,8 +30,7 @@ class EveryRouteTest {
     /** Is in everything that North must not see. */
     private static final String FOREIGN = "foreign-4711";
 
-    private static final Pattern OPEN =
-            Pattern.compile("[A-Z]+ /login(/.*)?|GET /assets/.*");
+    private static final Pattern OPEN = Pattern.compile("[A-Z]+ /login(/.*)?|GET /assets/.*");
 
     @TempDir
     static Path folder;
@@ -192,24 +191,53 @@ class EveryRouteTest {
         });
     }
 
-    @Test void aPersonWithAnotherDatasetSeesAndChangesNothingOfThisOne() throws Exception {
-FileRef file = OF_OTHERS.get(0);
-offices.lone.bot.takeEvents().take(TestEvents.report(new EventData.ReportReady(file.fileId(), file.dataset(), "table-totals", Optional.empty(), LocalDate.EPOCH, LocalDate.EPOCH, FOREIGN, FOREIGN, 1, List.of(TestEvents.document("pdf")), Optional.empty())));
-SecretCode login = SecretCode.random();
-offices.sql("insert into person values (7, 'Limited', 'SENDER', 'climate-hourly')");
-offices.sql("insert into web_login values (?, 7, '2100-01-01', false)", login.sha256());
-List<Object> before = state();
-List<String> answered = new ArrayList<>();
-for (String route : offices.routes()) {
-HttpResponse<String> answer = ask(route, "/send/" + login.text(), file);
-assertThat(answer.body()).as(route).doesNotContain(FOREIGN, "Sales", "North", Offices.DATASET, "\"/questions\"");
-if (!List.of(403, 404, 410).contains(answer.statusCode()) && !OPEN.matcher(route).matches()) { answered.add(route + " " + answer.statusCode()); }
-}
-assertThat(answered).containsExactlyInAnyOrder("GET / 200", "GET /questions 200", "GET /datasets 200", "GET /reports 200", "GET /changes 200", "GET /account 200", "POST /account/logins/{id}/end 303", "POST /language/{language} 302");
-assertThat(state()).isEqualTo(before);
-}
+    @Test
+    void aPersonWithAnotherDatasetSeesAndChangesNothingOfThisOne() throws Exception {
+        FileRef file = OF_OTHERS.get(0);
+        offices.lone
+                .bot
+                .takeEvents()
+                .take(TestEvents.report(new EventData.ReportReady(
+                        file.fileId(),
+                        file.dataset(),
+                        "table-totals",
+                        Optional.empty(),
+                        LocalDate.EPOCH,
+                        LocalDate.EPOCH,
+                        FOREIGN,
+                        FOREIGN,
+                        1,
+                        List.of(TestEvents.document("pdf")),
+                        Optional.empty())));
+        SecretCode login = SecretCode.random();
+        offices.sql("insert into person values (7, 'Limited', 'SENDER', 'climate-hourly')");
+        offices.sql("insert into web_login values (?, 7, '2100-01-01', false)", login.sha256());
+        List<Object> before = state();
+        List<String> answered = new ArrayList<>();
+        for (String route : offices.routes()) {
+            HttpResponse<String> answer = ask(route, "/send/" + login.text(), file);
+            assertThat(answer.body())
+                    .as(route)
+                    .doesNotContain(FOREIGN, "Sales", "North", Offices.DATASET, "\"/questions\"");
+            if (!List.of(403, 404, 410).contains(answer.statusCode())
+                    && !OPEN.matcher(route).matches()) {
+                answered.add(route + " " + answer.statusCode());
+            }
+        }
+        assertThat(answered)
+                .containsExactlyInAnyOrder(
+                        "GET / 200",
+                        "GET /questions 200",
+                        "GET /datasets 200",
+                        "GET /reports 200",
+                        "GET /changes 200",
+                        "GET /account 200",
+                        "POST /account/logins/{id}/end 303",
+                        "POST /language/{language} 302");
+        assertThat(state()).isEqualTo(before);
+    }
 
-private static boolean isOfLinks(String route) {
+    private static boolean isOfLinks(String route) {
         return route.contains(" /send/{code}");
     }
 

@@ -17,15 +17,17 @@ public final class ClientConnection {
 
     /** Of a request that is being handled. */
     public ClientConnection(Context context) {
-        this.endPoint = ServletContextRequest.getServletContextRequest(context.req())
+        EndPoint outer = ServletContextRequest.getServletContextRequest(context.req())
                 .getConnectionMetaData()
                 .getConnection()
                 .getEndPoint();
+        this.endPoint = outer.getTransport() instanceof EndPoint belowTls ? belowTls : outer;
     }
 
     /**
      * Whether the client has left. Jetty does not read while it handles a request of HTTP/1.1, so it would not notice before
-     * the next write. This takes no byte from the socket: one that is readable and has none is at its end.
+     * the next write. This takes no byte from the socket: one that is readable and has none is at its end. A client that sends
+     * the closing alert of TLS is therefore not noticed.
      */
     public boolean isClosed() throws IOException {
         SocketChannel channel = (SocketChannel) endPoint.getTransport();

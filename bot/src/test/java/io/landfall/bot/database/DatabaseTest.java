@@ -1,31 +1,31 @@
 package io.landfall.bot.database;
 
-import java.time.Clock;
-import io.landfall.bot.person.Logins;
-import io.landfall.bot.person.Persons;
-import io.landfall.contract.json.Json;
-import java.util.Set;
-import io.landfall.bot.TestEvents;
-import io.landfall.contract.text.SecretCode;
-import org.flywaydb.core.Flyway;
-import java.sql.SQLException;
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.bot.TestDatabase;
+import io.landfall.bot.TestEvents;
+import io.landfall.bot.person.Logins;
+import io.landfall.bot.person.Persons;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.text.SecretCode;
 import io.landfall.publish.server.PostgresServer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -171,19 +171,35 @@ class DatabaseTest {
         }
     }
 
-@Test void keepsTheReportsAndLoginsOfRelease10() throws SQLException {
-Flyway flyway = Flyway.configure().dataSource(TestDatabase.url(folder), null, TestDatabase.password()).schemas("public").locations("classpath:schema").target("1").cleanDisabled(false).load();
-flyway.clean();
-flyway.migrate();
-try (Connection old = flyway.getConfiguration().getDataSource().getConnection()) {
-Transaction rows = new Transaction(old);
-rows.update("insert into report values ('r', '', now(), ?)", new String(Json.bytes(Map.of("report", TestEvents.ready(Optional.empty(), List.of(), Optional.empty()).data())), StandardCharsets.UTF_8));
-rows.update("insert into web_login values (?, 7, '2100-01-01', false)", new SecretCode("cookie").sha256());
-}
-try (Database database = TestDatabase.open(folder)) {
-Logins logins = new Logins(new Persons(Set.of(7L), Clock.systemUTC()), Clock.systemUTC());
-database.change(transaction -> assertThat(logins.person(transaction, new SecretCode("cookie"))).isPresent());
-assertThat(TestDatabase.number(database, "select count(*) from report where dataset = 'climate-daily'")).isOne();
-}
-}
+    @Test
+    void keepsTheReportsAndLoginsOfRelease10() throws SQLException {
+        Flyway flyway = Flyway.configure()
+                .dataSource(TestDatabase.url(folder), null, TestDatabase.password())
+                .schemas("public")
+                .locations("classpath:schema")
+                .target("1")
+                .cleanDisabled(false)
+                .load();
+        flyway.clean();
+        flyway.migrate();
+        try (Connection old = flyway.getConfiguration().getDataSource().getConnection()) {
+            Transaction rows = new Transaction(old);
+            rows.update(
+                    "insert into report values ('r', '', now(), ?)",
+                    new String(
+                            Json.bytes(Map.of(
+                                    "report",
+                                    TestEvents.ready(Optional.empty(), List.of(), Optional.empty())
+                                            .data())),
+                            StandardCharsets.UTF_8));
+            rows.update("insert into web_login values (?, 7, '2100-01-01', false)", new SecretCode("cookie").sha256());
+        }
+        try (Database database = TestDatabase.open(folder)) {
+            Logins logins = new Logins(new Persons(Set.of(7L), Clock.systemUTC()), Clock.systemUTC());
+            database.change(transaction -> assertThat(logins.person(transaction, new SecretCode("cookie")))
+                    .isPresent());
+            assertThat(TestDatabase.number(database, "select count(*) from report where dataset = 'climate-daily'"))
+                    .isOne();
+        }
+    }
 }
