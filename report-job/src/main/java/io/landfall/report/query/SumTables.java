@@ -35,7 +35,7 @@ final class SumTables {
     static final String COLUMNS =
             "sum_no INT, digits INT, name STRING, sender STRING, number BIGINT, total DECIMAL(38,12), share DECIMAL(38,6), previous DECIMAL(38,12), change DECIMAL(38,6)";
     static final String ABOUT_COLUMNS =
-            "category STRING, item STRING, previous_from DATE, previous_to DATE, has_dates BOOLEAN";
+            "category STRING, item STRING, previous_from DATE, previous_to DATE, has_dates BOOLEAN, has_sums BOOLEAN";
     static final String LARGEST_COLUMNS =
             "sum_no INT, digits INT, day DATE, name STRING, origin STRING, total DECIMAL(38,12)";
     static final String AVERAGE_COLUMNS =
@@ -105,7 +105,8 @@ final class SumTables {
                 begin.flatMap(any -> source.extent().from())
                         .map(first -> first.minusDays(1))
                         .orElse(null),
-                rows.cells().stream().anyMatch(cell -> cell.day().isPresent())));
+                rows.cells().stream().anyMatch(cell -> cell.day().isPresent()),
+                !rows.columns().isEmpty()));
     }
 
     List<Row> byMonth() {
