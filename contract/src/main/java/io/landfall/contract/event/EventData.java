@@ -396,7 +396,7 @@ public sealed interface EventData {
         public ReportReady {
             title = UntrustedText.message(title);
             fileName = UntrustedText.message(fileName);
-            fields = List.copyOf(fields);
+            fields = fields.stream().limit(ReportField.MAX_FIELDS).toList();
         }
 
         /** A report without fields. */

@@ -1,6 +1,9 @@
 package io.landfall.contract.event;
 
+import io.landfall.contract.text.UntrustedText;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -14,9 +17,20 @@ public record ReportField(String name, Map<String, String> titles, String value,
     /** The most characters that a document shows of a text. */
     public static final int MAX_LENGTH = 2_000;
 
-    /** Copies the map. */
+    /** The most fields of a form, so that their event fits into Kafka. */
+    public static final int MAX_FIELDS = 30;
+
+    private static final int MAX_TITLE_LENGTH = 200;
+    private static final List<String> LANGUAGES = List.of("", "en", "ru");
+
+    /** Limits the texts, which come from forms and companions. */
     public ReportField {
-        titles = Map.copyOf(titles);
+        name = UntrustedText.line(name, MAX_TITLE_LENGTH);
+        titles = titles.entrySet().stream()
+                .filter(title -> LANGUAGES.contains(title.getKey()))
+                .collect(Collectors.toUnmodifiableMap(
+                        Map.Entry::getKey, title -> UntrustedText.line(title.getValue(), MAX_TITLE_LENGTH)));
+        value = UntrustedText.message(value);
     }
 
     /** What people call it in a language; its name if the form does not say. */

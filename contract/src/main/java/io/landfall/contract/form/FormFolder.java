@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.landfall.contract.event.ReportField;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -113,7 +114,12 @@ public record FormFolder(Path folder, FormFile file, Map<String, String> queries
 
     private static FormFile parse(Path file) throws IOException {
         try {
-            return YAML.readValue(Files.readAllBytes(file), FormFile.class);
+            FormFile form = YAML.readValue(Files.readAllBytes(file), FormFile.class);
+            if (form.fields().size() > ReportField.MAX_FIELDS) {
+                throw new InvalidFormException(
+                        file + ": it has " + form.fields().size() + " fields; keep at most " + ReportField.MAX_FIELDS);
+            }
+            return form;
         } catch (UnrecognizedPropertyException e) {
             String known = e.getKnownPropertyIds().stream()
                     .map(String::valueOf)

@@ -113,6 +113,9 @@ class EventSizeTest {
             if (of.getRawType() == Optional.class) {
                 return Optional.of(largest(of.getActualTypeArguments()[0], name));
             }
+            if (name.equals("titles")) {
+                return Map.of("", LONG, "en", LONG, "ru", LONG, LONG, LONG);
+            }
             if (of.getRawType() == Map.class) {
                 Map<String, Long> rules = new HashMap<>();
                 IntStream.range(0, 140_000)
