@@ -99,11 +99,11 @@ class OverviewInTheBrowserTest {
         offices.look();
         offices.lone.bot.talk(new FakeMessenger(), id -> InputStream.nullInputStream(), "landfall_bot");
         open(Offices.PAGE);
-        browser.await("#to-senders a", "Senders").click();
-        browser.await("#deliveries a", "North").click();
+        browser.click("#to-senders a", "Senders");
+        browser.click("#deliveries a", "North");
         browser.await("#contact label", "Remind once").click();
         browser.all("[name=email]").get(0).sendKeys("north@example.org");
-        browser.await("#contact button", "Save").click();
+        browser.click("#contact button", "Save");
         browser.await("#notice", "Saved.").click();
         assertThat(PageFit.problems(browser, "contact")).isEmpty();
         browser.await("#invite", "Make an invitation").click();
@@ -127,7 +127,7 @@ class OverviewInTheBrowserTest {
                         "missing",
                         "missing");
         assertThat(PageFit.problems(browser, "senders")).isEmpty();
-        browser.await("#deliveries a", "needs correction").click();
+        browser.click("#deliveries a", "needs correction");
         browser.await("h1", "north 2.csv");
     }
 
@@ -135,14 +135,14 @@ class OverviewInTheBrowserTest {
     void endsWhatTheOverviewLists() throws Exception {
         open(Offices.PAGE);
         browser.await("#delivered", "1 of 3");
-        browser.await("#needs .late button", "Stop waiting").click();
-        browser.await("#by-sender button", "Expect again").click();
+        browser.click("#needs .late button", "Stop waiting");
+        browser.click("#by-sender button", "Expect again");
         browser.await("#needs .late", Offices.EAST + ": no file for January 2026");
         choose("#needs .late [type=file]");
         assertThat(folder.resolve("inbox/climate-daily/east/new.csv")).exists();
 
         browser.await("#needs .unknown option", "Юг").click();
-        browser.await("#needs .unknown button", "Set the sender").click();
+        browser.click("#needs .unknown button", "Set the sender");
         assertThat(sent("attribute"))
                 .containsEntry("sender", "Юг")
                 .containsEntry("fileId", TestEvents.file("unsigned.csv").fileId());
@@ -155,18 +155,18 @@ class OverviewInTheBrowserTest {
     @Test
     void answersIncludesReplacesAndDismissesFromTheList() throws Exception {
         open("/?show=attention");
-        browser.await("tr.waiting button", "Take all").click();
+        browser.click("tr.waiting button", "Take all");
         assertThat(sent("include")).containsEntry("name", "june.txt");
         choose("tr.failed [type=file]");
         assertThat(folder.resolve("inbox/climate-daily/south/broken.csv")).hasContent("day");
 
-        browser.await("tr.failed button", "Dismiss").click();
+        browser.click("tr.failed button", "Dismiss");
         browser.await(".groups [aria-current=page] b", "2");
         open("/");
-        browser.await("tr.failed button", "Needs attention again").click();
+        browser.click("tr.failed button", "Needs attention again");
         browser.await("tr.failed button", "Dismiss");
 
-        browser.await("tr.asking a", "Answer").click();
+        browser.click("tr.asking a", "Answer");
         browser.await(".choice button.main").click();
         assertThat(sent("answer")).containsEntry("fileId", ASKING.fileId()).doesNotContainEntry("lasting", "true");
         open("/questions");

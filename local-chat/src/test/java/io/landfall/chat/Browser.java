@@ -226,4 +226,11 @@ public final class Browser implements AutoCloseable {
         driver.quit();
         helpers.forEach(ProcessHandle::destroyForcibly);
     }
+
+    /** Clicks an element in the middle of the window, where no bar or notice covers it. An empty text matches any. */
+    public void click(String css, String text) {
+        WebElement element = text.isEmpty() ? await(css) : await(css, text);
+        driver.executeScript("arguments[0].scrollIntoView({block: 'center'})", element);
+        element.click();
+    }
 }

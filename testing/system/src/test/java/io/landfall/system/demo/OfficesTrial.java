@@ -36,7 +36,7 @@ final class OfficesTrial {
     void run() throws Exception {
         browser.size(1366, 1000);
         open("/");
-        click(".languages [lang=ru]", "");
+        browser.click(".languages [lang=ru]", "");
         browser.await("html[lang=ru] #drop");
         acceptTheFirstFile();
         nameTheSenders();
@@ -66,21 +66,21 @@ final class OfficesTrial {
 
     private void nameTheSenders() {
         open(DATASET);
-        click("#overview a", "Указать отправителей");
+        browser.click("#overview a", "Указать отправителей");
         for (String office : List.of("Центральный", "Западный")) {
-            click("[data-set=senders] [data-add]", "");
+            browser.click("[data-set=senders] [data-add]", "");
             String card = "[data-sender]:last-of-type ";
             browser.await(card + "[data-member=name]").sendKeys(office);
             browser.await(card + "[data-member=column] option", "Накладная").click();
             browser.await(card + "[data-member=text]").sendKeys(office.charAt(0) + "-");
         }
         if (browser.all("[data-set=key] :checked").isEmpty()) {
-            click("[data-set=key] label", "Накладная");
+            browser.click("[data-set=key] label", "Накладная");
         }
         browser.await("[data-member=every] [value=month]").click();
-        click("#check", "");
-        click("#save", "");
-        click("#saved button", "");
+        browser.click("#check", "");
+        browser.click("#save", "");
+        browser.click("#saved button", "");
         browser.await("tr.stored", "Центральный");
     }
 
@@ -89,7 +89,7 @@ final class OfficesTrial {
                 "выгрузка.csv",
                 "Отгрузки за апрель\n\n" + table("З", 4, 30).replace(";2;", ";два;") + "Итого;;;46507,50\n",
                 "windows-1251");
-        click("tr.partly a", "Исправить строки");
+        browser.click("tr.partly a", "Исправить строки");
         browser.await(".value [name=by]").sendKeys("2", Keys.ENTER);
         browser.await("#none");
         open(FILES);
@@ -99,8 +99,8 @@ final class OfficesTrial {
     /** The copy lacks the last row, and has 50 more in the first. */
     private void replaceAFile() throws IOException {
         send("Центр апрель (испр).csv", table("Ц", 4, 39).replace(";100,25", ";150,25"), "UTF-8");
-        click("tr.asking a", "Ответить");
-        click(".choice button.main", "");
+        browser.click("tr.asking a", "Ответить");
+        browser.click(".choice button.main", "");
         browser.await("#notice:not(.bad)");
         open(FILES);
         browser.await("tr.stored", "(испр)");
@@ -119,7 +119,7 @@ final class OfficesTrial {
         browser.phone(360, 1400);
         browser.screenshot("offices");
 
-        click("#needs .late button", "Не ждать");
+        browser.click("#needs .late button", "Не ждать");
         browser.await("#by-sender", "не ожидается");
     }
 
@@ -140,12 +140,5 @@ final class OfficesTrial {
 
     private void open(String path) {
         browser.driver().get(page.resolve(path).toString());
-    }
-
-    /** In the middle of the window, no bar or notice covers it. */
-    private void click(String css, String text) {
-        WebElement element = text.isEmpty() ? browser.await(css) : browser.await(css, text);
-        browser.driver().executeScript("arguments[0].scrollIntoView({block: 'center'})", element);
-        element.click();
     }
 }
