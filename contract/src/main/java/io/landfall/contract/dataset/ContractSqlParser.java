@@ -122,6 +122,7 @@ final class ContractSqlParser {
     }
 
     private void standardChecks(JsonPointer column, List<Check> checks) {
+        String table = name(TABLE);
         JsonNode node = document.at(column);
         for (int i = 0; i < node.path("quality").size(); i++) {
             JsonPointer rule = column.appendProperty("quality").appendIndex(i);
@@ -129,7 +130,7 @@ final class ContractSqlParser {
                     name(column) + ", " + document.at(rule).path("metric").asText() + " in "
                             + document.at(rule).path("unit").asText("rows");
             StandardChecks.ofMetric(node, document.at(rule))
-                    .ifPresent(sql -> checks.add(new Check(title, name(TABLE), sql, demand(rule), place(rule))));
+                    .ifPresent(sql -> checks.add(new Check(title, table, sql, demand(rule), place(rule))));
         }
         JsonPointer options = column.appendProperty("logicalTypeOptions");
         for (Map.Entry<String, JsonNode> option : document.at(options).properties()) {
@@ -137,7 +138,7 @@ final class ContractSqlParser {
                     + option.getValue().asText();
             StandardChecks.ofOption(node, option.getKey())
                     .ifPresent(sql -> checks.add(
-                            new Check(title, name(TABLE), sql, "= 0", place(options.appendProperty(option.getKey())))));
+                            new Check(title, table, sql, "= 0", place(options.appendProperty(option.getKey())))));
         }
     }
 

@@ -114,7 +114,7 @@ class CommandReaderTest {
                 .isEqualTo("the last day 2024-02-01 lies before the first day 2024-02-02");
         assertThat(refusal(StageEvent.FLINK_JOB, "{\"verb\":{}}")).startsWith("arguments must be an object");
         assertThat(refusal(StageEvent.FLINK_JOB, "{\"verb\":null,\"arguments\":{}}"))
-                .startsWith("verb must name a command; there are accept, answer, ");
+                .startsWith("verb must name a command; there are accept, annotate, answer, ");
         assertThat(refusal(StageEvent.FLINK_JOB, "\u0000\uFFFD no JSON")).startsWith("arguments must be an object");
         assertThat(refusal(
                         StageEvent.FLINK_JOB,
