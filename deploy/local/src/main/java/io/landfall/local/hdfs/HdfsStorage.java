@@ -97,7 +97,8 @@ public record HdfsStorage(Path data, int metricsSeconds, Ports ports) {
         properties.put("dfs.namenode.handler.count", "5");
         properties.put("dfs.namenode.safemode.extension", "0");
         properties.put("dfs.namenode.datanode.registration.ip-hostname-check", "false");
-        properties.put("dfs.datanode.data.dir", data.resolve("data").toUri().toString());
+        // Unlike the NameNode, the DataNode does not decode %20 and the like.
+        properties.put("dfs.datanode.data.dir", "file://" + data.resolve("data").toAbsolutePath());
         properties.put("dfs.datanode.hostname", "127.0.0.1");
         properties.put("dfs.datanode.address", "127.0.0.1:" + ports.dataNode());
         properties.put("dfs.datanode.http.address", "127.0.0.1:" + ports.dataNodeHttp());
