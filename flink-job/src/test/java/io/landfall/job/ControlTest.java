@@ -377,7 +377,7 @@ class ControlTest {
     @Test
     void refusesWhatItDoesNotUnderstand() throws Exception {
         assertThat(ask("odd-1", "explode", Map.of()).message())
-                .startsWith("there is no command 'explode'; there are accept, answer, ");
+                .startsWith("there is no command 'explode'; there are accept, annotate, answer, ");
         assertThat(ask("odd-2", "pause", Map.of("dataset", "oldr")).message())
                 .isEqualTo("there is no dataset 'oldr'; did you mean older?");
         assertThat(ask("odd-3", "reprocess", Map.of("dataset", "older", "from", "1.2.2024"))
