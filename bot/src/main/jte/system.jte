@@ -52,6 +52,9 @@
     <h2>${texts.get("inbox")}</h2>
     !{Mounts.Mount mount = inbox.get();}
     <p class="${mount.state().name().equals("LIVE") ? "stored" : "failed"}"><span class="state">${texts.get("mount." + mount.state().name())}</span> <bdi>${mount.path()}</bdi></p>
+    @if(!mount.state().name().equals("LIVE"))
+      <p class="message failed"><bdi>${texts.said(mount.detail())}</bdi></p>
+    @endif
   @endif
   @if(!waiting.isEmpty())
     <h2>${texts.get("waiting")}</h2>
