@@ -4,7 +4,9 @@ import com.fasterxml.jackson.core.JsonParser;
 import io.landfall.contract.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.Serializable;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
@@ -18,7 +20,10 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 record SourceBroker(String address, Map<String, String> login) implements Serializable {
     /** Reads the login as one JSON object, and leaves the stream open. */
     static SourceBroker read(String address, InputStream login) throws IOException {
-        JsonParser parser = Json.mapper().createParser(login).disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
+        // Given bytes, Jackson waits for four of them to detect their encoding, and an empty login has two.
+        JsonParser parser = Json.mapper()
+                .createParser(new InputStreamReader(login, StandardCharsets.UTF_8))
+                .disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
         try (parser) {
             Map<String, String> properties = new HashMap<>();
             parser.nextToken();
