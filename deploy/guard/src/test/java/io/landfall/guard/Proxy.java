@@ -1,7 +1,6 @@
 package io.landfall.guard;
 
 import com.sun.net.httpserver.HttpExchange;
-import java.util.List;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -45,8 +45,10 @@ final class Proxy implements AutoCloseable {
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
         });
-        for (String path : List.of("/broken", "/send/broken", "/login/broken")) { behind.createContext(path, HttpExchange::close); }
-behind.start();
+        for (String path : List.of("/broken", "/send/broken", "/login/broken")) {
+            behind.createContext(path, HttpExchange::close);
+        }
+        behind.start();
         Map<Integer, Integer> ports = new HashMap<>();
         StringBuilder configuration = new StringBuilder();
         Matcher listens = LISTENS.matcher(moved("nginx.conf", folder)

@@ -125,17 +125,21 @@ class RoutesTest {
     }
 
     @Test
-void theProxyPassesLinksOnWithoutAPasswordAndNeverLogsThem() throws Exception {
-assertThat(proxy().statusWithoutPassword(8000, "/send/secret-code")).isEqualTo(200);
-assertThat(proxy().status(8000, "PUT", "/send/secret-code/upload?name=a.csv")).isEqualTo(200);
-for (String path : List.of("/send/broken/secret-code", "/login/broken/secret-code", "/broken/page")) {
-assertThat(proxy().statusWithoutPassword(8000, path)).isEqualTo(502);
-}
+    void theProxyPassesLinksOnWithoutAPasswordAndNeverLogsThem() throws Exception {
+        assertThat(proxy().statusWithoutPassword(8000, "/send/secret-code")).isEqualTo(200);
+        assertThat(proxy().status(8000, "PUT", "/send/secret-code/upload?name=a.csv"))
+                .isEqualTo(200);
+        for (String path : List.of("/send/broken/secret-code", "/login/broken/secret-code", "/broken/page")) {
+            assertThat(proxy().statusWithoutPassword(8000, path)).isEqualTo(502);
+        }
 
-assertThat(folder.resolve("nginx.log")).content().contains("/broken/page").doesNotContain("secret-code");
-}
+        assertThat(folder.resolve("nginx.log"))
+                .content()
+                .contains("/broken/page")
+                .doesNotContain("secret-code");
+    }
 
-@Test
+    @Test
     void theProxyListsHdfsAndHandsOutNothing() throws Exception {
         Set<String> passed = new TreeSet<>();
         for (GetOpParam.Op operation : GetOpParam.Op.values()) {

@@ -1,11 +1,11 @@
 package io.landfall.job.arrival;
 
-import io.landfall.contract.layout.InboxNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.ArrivalRules.Checksum;
 import io.landfall.contract.layout.CompanionNames;
+import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.sender.Senders;
 import io.landfall.generator.PackedBytes;
 import io.landfall.job.arrival.ArrivalNotice.CompanionFile;
@@ -47,20 +47,20 @@ class CompanionsTest {
     }
 
     @Test
-void aSendersUploadNeedNotSettleOnceItHasTheLengthOfItsMarker() {
-for (String path : List.of("office/whole", "office/short", "other/whole")) {
-for (String ending : List.of(".csv", ".yaml")) {
-String[] names = (path + ending).split("/", 2);
-inbox.put("runs/" + path + ending, path.endsWith("short") ? "k:" : "k: 1", TIME);
-inbox.put("runs/" + names[0] + "/" + InboxNames.wholeMarker(names[1], 4), "", TIME);
-}
-}
+    void aSendersUploadNeedNotSettleOnceItHasTheLengthOfItsMarker() {
+        for (String path : List.of("office/whole", "office/short", "other/whole")) {
+            for (String ending : List.of(".csv", ".yaml")) {
+                String[] names = (path + ending).split("/", 2);
+                inbox.put("runs/" + path + ending, path.endsWith("short") ? "k:" : "k: 1", TIME);
+                inbox.put("runs/" + names[0] + "/" + InboxNames.wholeMarker(names[1], 4), "", TIME);
+            }
+        }
 
-assertThat(runs.names(0)).containsExactly("office/whole.csv");
-assertThat(runs.names(10)).containsExactlyInAnyOrder("office/short.csv", "other/whole.csv");
-}
+        assertThat(runs.names(0)).containsExactly("office/whole.csv");
+        assertThat(runs.names(10)).containsExactlyInAnyOrder("office/short.csv", "other/whole.csv");
+    }
 
-@Test
+    @Test
     void handsOnAFileWithItsCompanionsInTheOrderOfTheContract() {
         inbox.put("runs/day/r1-plan.pdf", "pdf", TIME);
         inbox.put("runs/day/r1.csv.gz", gzip(), TIME);

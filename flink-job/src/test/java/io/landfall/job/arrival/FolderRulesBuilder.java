@@ -1,11 +1,11 @@
 package io.landfall.job.arrival;
 
-import io.landfall.contract.sender.Sender;
 import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.ArrivalRules.Checksum;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.CsvDialect.Trailer;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.sender.Sender;
 import io.landfall.contract.sender.Senders;
 import io.landfall.job.arrival.FolderRules.Shape;
 import java.time.Duration;
@@ -51,7 +51,14 @@ record FolderRulesBuilder(String dataset, ArrivalRules arrival, Shape shape) {
     }
 
     FolderRules folder() {
-        return new FolderRules(dataset, "c0ffee", arrival, new Senders(List.of(new Sender("Office", "office", List.of(), Optional.empty(), true)), List.of()), shape, FolderRules.Space.ENOUGH, false);
+        return new FolderRules(
+                dataset,
+                "c0ffee",
+                arrival,
+                new Senders(List.of(new Sender("Office", "office", List.of(), Optional.empty(), true)), List.of()),
+                shape,
+                FolderRules.Space.ENOUGH,
+                false);
     }
 
     private FolderRulesBuilder with(ArrivalRules other) {
