@@ -2,7 +2,7 @@ package io.landfall.report;
 
 import java.util.function.LongSupplier;
 
-/** What the service does while no report waits: it warms up unless a real report has done that, and returns unused memory. */
+/** What the service does while no report waits: it warms up unless a real report has done that, and collects garbage. */
 final class BetweenReports implements Runnable {
     private final LongSupplier uses;
     private final Runnable warmUp;
