@@ -19,7 +19,7 @@ record SmtpFailure(Kind kind, String reason) {
     enum Kind {
         /** The same mail may pass later. */
         TEMPORARY,
-        /** This mail or its address is refused for good. */
+        /** This mail or its address is refused permanently. */
         MAIL,
         /** The login or our own address is refused, so no mail would pass. */
         ACCOUNT
