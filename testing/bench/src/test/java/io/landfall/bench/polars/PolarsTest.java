@@ -12,6 +12,7 @@ import io.landfall.bench.data.Generator;
 import io.landfall.bench.result.ParquetDigest;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ class PolarsTest {
         assertThat(Polars.isInstalled("true", List.of("polars"))).isTrue();
     }
 
+    @Tag("long")
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "MESSY")
     void rejectsTheRowsThatTheGeneratorMadeBad(BenchCase benchCase) throws Exception {
