@@ -49,7 +49,13 @@ public final class ComparisonLog {
      * @param notes by file id, of the files that have some
      * @param usual its newest files that later ones are compared with
      */
-    record Compared(Instant landed, Map<String, List<Message>> notes, List<Profile> usual) {}
+    record Compared(Instant landed, Map<String, List<Message>> notes, List<Profile> usual) {
+
+        /** What stays in memory: the notes of thousands of files would fill it. */
+        private Compared withoutNotes() {
+            return new Compared(landed, Map.of(), usual);
+        }
+    }
 
     private static String folder(String dataset) {
         return "control/compared/" + dataset;
@@ -59,7 +65,7 @@ public final class ComparisonLog {
         return folder(unit.dataset()) + "/" + unit.id() + ".json";
     }
 
-    /** All results of a dataset. It reads only those that are new to it. */
+    /** All results of a dataset, without their notes. It reads only those that are new to it. */
     Map<UnitRef, Compared> read(String dataset) throws IOException {
         Map<UnitRef, Compared> known = Objects.requireNonNullElse(cache.remove(dataset), Map.of());
         Map<UnitRef, Compared> all = new HashMap<>();
@@ -68,7 +74,7 @@ public final class ComparisonLog {
             if (UnitRef.isId(id)) {
                 UnitRef unit = new UnitRef(dataset, id);
                 Optional<Compared> result = known.containsKey(unit) ? Optional.of(known.get(unit)) : read(unit);
-                result.ifPresent(found -> all.put(unit, found));
+                result.ifPresent(found -> all.put(unit, found.withoutNotes()));
             }
         }
         if (cache.size() == MAX_CACHED_DATASETS) {
@@ -78,7 +84,8 @@ public final class ComparisonLog {
         return all;
     }
 
-    private Optional<Compared> read(UnitRef unit) throws IOException {
+    /** The whole result of a unit. */
+    Optional<Compared> read(UnitRef unit) throws IOException {
         return LostFile.read(hdfs, path(unit), Compared.class);
     }
 
@@ -89,7 +96,7 @@ public final class ComparisonLog {
             return read(unit).orElse(kept);
         }
         Map<UnitRef, Compared> all = cache.getOrDefault(unit.dataset(), new HashMap<>());
-        all.put(unit, kept);
+        all.put(unit, kept.withoutNotes());
         prune(all);
         return kept;
     }

@@ -80,7 +80,8 @@ public final class FindUnusual {
                             List.of(), Optional.of(new Failure(STAGE, "refused", Message.of("comparison.refused")))));
         }
         Map<UnitRef, Compared> known = log.read(first.dataset());
-        Compared result = known.get(manifest.unit());
+        Compared result =
+                known.containsKey(manifest.unit()) ? log.read(manifest.unit()).orElse(null) : null;
         if (result == null) {
             result = log.keep(
                     manifest.unit(),
