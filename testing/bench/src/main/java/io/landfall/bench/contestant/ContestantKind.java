@@ -23,7 +23,7 @@ public enum ContestantKind {
     /** fastexcel and Polars in Python. */
     CALAMINE("calamine", "calamine with Polars", "io.landfall.bench.polars.Polars", "128m", false),
     /** Landfall. */
-    LANDFALL("landfall", "Landfall, landed → sealed", "io.landfall.bench.system.LandfallContestant", "512m", false);
+    LANDFALL("landfall", "Landfall", "io.landfall.bench.system.LandfallContestant", "512m", false);
 
     private final String word;
     private final String title;

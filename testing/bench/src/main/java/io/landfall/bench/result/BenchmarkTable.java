@@ -1,7 +1,6 @@
 package io.landfall.bench.result;
 
 import io.landfall.bench.contestant.ContestantKind;
-import io.landfall.bench.data.BenchCase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -9,8 +8,8 @@ import java.util.Optional;
 
 /** Results as a table: for the terminal, or in Markdown. */
 public final class BenchmarkTable {
-    private static final List<String> HEAD =
-            List.of("contestant", "wall s", "min–max", "CPU s", "peak MB", "ours ÷ its wall", "ours ÷ its CPU", "bar");
+    private static final List<String> HEAD = List.of(
+            "contestant", "wall s", "min–max", "CPU s", "peak MB", "ours ÷ its wall", "ours ÷ its CPU", "limit");
     private static final double MEGABYTE = 1e6;
 
     private BenchmarkTable() {}
@@ -48,93 +47,78 @@ public final class BenchmarkTable {
 
     private static List<List<String>> rows(List<ContestantSummary> summaries, String caseName) {
         List<List<String>> rows = new ArrayList<>();
-        // A workbook is decoded while it lands, so the time after landing is only a part of the work.
-        boolean comparable = !caseName.equals(BenchCase.WORKBOOK.word());
-        for (ContestantSummary summary : ContestantSummary.ofCase(summaries, caseName)) {
-            Optional<ContestantSummary> ours = summary.ours(summaries);
-            boolean isOurs = summary.contestant().equals(ContestantSummary.OURS);
-            rows.add(row(summary, isOurs || !comparable ? Optional.empty() : ours));
-            if (isOurs && summary.further().containsKey("dropToSealedSeconds")) {
-                rows.add(dropRow(summary, summaries));
+        List<ContestantSummary> all = ContestantSummary.ofCase(summaries, caseName);
+        for (ContestantSummary summary : all) {
+            if (!summary.contestant().equals(ContestantSummary.OURS)) {
+                rows.add(row(summary, summary.ours(all)));
+                continue;
             }
+            rows.add(row(summary, Optional.empty()));
+            rows.add(partRow(
+                    "after landing alone", summary.wall(), Optional.of(summary.cpu()), RatioLimit.FROM_LANDING, all));
             Spread draft = summary.further().get("draftSeconds");
             if (draft != null) {
-                String bar = verdict(RatioLimit.DRAFT, draft.median(), ContestantSummary.ofCase(summaries, caseName))
-                        .orElse("");
-                rows.add(List.of("Landfall, draft", seconds(draft.median()), range(draft), "", "", "", "", bar));
+                rows.add(partRow("draft", draft, Optional.empty(), RatioLimit.DRAFT, all));
             }
         }
         return rows;
     }
 
     private static List<String> row(ContestantSummary summary, Optional<ContestantSummary> ours) {
-        double wallRatio =
-                ours.map(one -> one.wall().median() / summary.wall().median()).orElse(Double.NaN);
-        double cpuRatio = ours.map(
-                        one -> one.cpu().median() / Math.max(0.01, summary.cpu().median()))
-                .orElse(Double.NaN);
-        String title = ContestantKind.named(summary.contestant())
-                .map(ContestantKind::title)
-                .orElse(summary.contestant());
+        double wallRatio = ours.map(one -> one.waited().times(summary.wall())).orElse(Double.NaN);
+        double cpuRatio = ours.map(one -> cpuRatio(one.waitedCpu(), summary)).orElse(Double.NaN);
         return List.of(
-                title,
-                seconds(summary.wall().median()),
-                range(summary.wall()),
-                seconds(summary.cpu().median()),
+                title(summary),
+                seconds(summary.waited().median()),
+                range(summary.waited()),
+                seconds(summary.waitedCpu().median()),
                 "%.0f".formatted(summary.peak().median() / MEGABYTE),
                 ratio(wallRatio),
                 ratio(cpuRatio),
-                ours.isEmpty() ? "" : target(summary, wallRatio, cpuRatio));
-    }
-
-    /** Landfall's time from drop to seal, including the settle time. */
-    private static List<String> dropRow(ContestantSummary summary, List<ContestantSummary> summaries) {
-        Spread wall = summary.further().get("dropToSealedSeconds");
-        Spread cpu = summary.further().get("dropToSealedCpuSeconds");
-        Spread settle = summary.further().get("settleSeconds");
-        String settled = settle == null ? "" : " (%s s of it to settle)".formatted(seconds(settle.median()));
-        return List.of(
-                "Landfall, drop → sealed" + settled,
-                wall == null ? "" : seconds(wall.median()),
-                wall == null ? "" : range(wall),
-                cpu == null ? "" : seconds(cpu.median()),
-                "",
-                "",
-                "",
-                wall == null || settle == null ? "" : dropTarget(summary, wall.median() - settle.median(), summaries));
-    }
-
-    private static String dropTarget(ContestantSummary ours, double seconds, List<ContestantSummary> summaries) {
-        return verdict(RatioLimit.FROM_DROP, seconds, ContestantSummary.ofCase(summaries, ours.caseName()))
-                .map(text -> "without settling " + text)
-                .orElse("");
+                ours.flatMap(any -> RatioLimit.find(RatioLimit.FROM_DROP, summary.caseName(), summary.contestant()))
+                        .map(limit -> verdict(limit, wallRatio, cpuRatio))
+                        .orElse(""));
     }
 
     /** Compares a time of Landfall with each contestant that has one of these limits. */
-    private static Optional<String> verdict(List<RatioLimit> limits, double seconds, List<ContestantSummary> others) {
+    private static List<String> partRow(
+            String part, Spread wall, Optional<Spread> cpu, List<RatioLimit> limits, List<ContestantSummary> others) {
         List<String> verdicts = new ArrayList<>();
         for (ContestantSummary other : others) {
-            Optional<RatioLimit> limit = RatioLimit.find(limits, other.caseName(), other.contestant());
-            if (limit.isPresent()) {
-                double ratio = seconds / other.wall().median();
-                double bar = limit.get().wall();
-                String name = ContestantKind.named(other.contestant())
-                        .orElseThrow()
-                        .title()
-                        .split("[ ,]", 2)[0];
-                verdicts.add(
-                        "%s × %s, ≤ %s %s".formatted(ratio(ratio), name, ratio(bar), ratio <= bar ? "held" : "missed"));
-            }
+            double wallRatio = wall.times(other.wall());
+            double cpuRatio = cpu.map(own -> cpuRatio(own, other)).orElse(0.0);
+            RatioLimit.find(limits, other.caseName(), other.contestant())
+                    .ifPresent(limit -> verdicts.add("%s × %s, %s"
+                            .formatted(
+                                    ratio(wallRatio),
+                                    title(other).split("[ ,]", 2)[0],
+                                    verdict(limit, wallRatio, cpuRatio))));
         }
-        return verdicts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", verdicts));
+        return List.of(
+                "Landfall, " + part,
+                seconds(wall.median()),
+                range(wall),
+                cpu.map(own -> seconds(own.median())).orElse(""),
+                "",
+                "",
+                "",
+                String.join("; ", verdicts));
     }
 
-    private static String target(ContestantSummary summary, double wallRatio, double cpuRatio) {
-        return RatioLimit.of(summary.caseName(), summary.contestant())
-                .map(target -> "≤ " + ratio(target.wall())
-                        + target.cpu().map(cpu -> ", CPU ≤ " + ratio(cpu)).orElse("")
-                        + (target.isMet(wallRatio, cpuRatio) ? " held" : " missed"))
-                .orElse("");
+    private static double cpuRatio(Spread ours, ContestantSummary other) {
+        return ours.median() / Math.max(0.01, other.cpu().median());
+    }
+
+    private static String title(ContestantSummary summary) {
+        return ContestantKind.named(summary.contestant())
+                .map(ContestantKind::title)
+                .orElse(summary.contestant());
+    }
+
+    private static String verdict(RatioLimit limit, double wallRatio, double cpuRatio) {
+        return "≤ " + ratio(limit.wall())
+                + limit.cpu().map(cpu -> ", CPU ≤ " + ratio(cpu)).orElse("")
+                + (limit.isMet(wallRatio, cpuRatio) ? " held" : " missed");
     }
 
     private static String seconds(double seconds) {

@@ -24,7 +24,8 @@ public record RatioLimit(String caseName, String contestant, double wall, Option
     /** The limits of {@code ./landfall draft}. */
     static final List<RatioLimit> DRAFT = List.of(new RatioLimit("workbook", "calamine", 2, Optional.empty()));
 
-    private static final List<RatioLimit> LIMITS = List.of(
+    /** The limits from the landing to the seal. */
+    static final List<RatioLimit> FROM_LANDING = List.of(
             new RatioLimit("big", "duckdb", 0.8, Optional.of(0.9)),
             new RatioLimit("big", "plain", 1.8, Optional.empty()),
             new RatioLimit("big", "spark-stages", 1 / 8.0, Optional.empty()),
@@ -37,11 +38,6 @@ public record RatioLimit(String caseName, String contestant, double wall, Option
             new RatioLimit("wide", "duckdb", 0.8, Optional.empty()),
             new RatioLimit("wide", "plain", 1.8, Optional.empty()),
             new RatioLimit("wide", "spark-stages", 1 / 8.0, Optional.empty()));
-
-    /** The limit of a case compared with a contestant. */
-    public static Optional<RatioLimit> of(String caseName, String contestant) {
-        return find(LIMITS, caseName, contestant);
-    }
 
     static Optional<RatioLimit> find(List<RatioLimit> limits, String caseName, String contestant) {
         return limits.stream()

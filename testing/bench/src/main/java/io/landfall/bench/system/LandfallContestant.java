@@ -285,10 +285,10 @@ public final class LandfallContestant implements Contestant {
         }
     }
 
-    /** Removes what was measured and checked, so that the disk does not fill up. */
+    /** Removes what was measured and checked, so that the disk does not fill up, and no case is compared with the files of another. */
     public void cleanUp(String dataset) throws IOException, InterruptedException {
         FolderTree.remove(system.inbox().resolve(dataset));
-        for (String place : List.of("raw/", "curated/", "quarantine/")) {
+        for (String place : List.of("raw/", "curated/", "quarantine/", "control/compared/")) {
             system.delete(place + dataset);
         }
     }
