@@ -1,5 +1,6 @@
 package io.landfall.deployer;
 
+import io.landfall.contract.event.DeploymentVerb;
 import io.landfall.contract.message.Message;
 import io.landfall.deployer.flink.FlinkRefusalException;
 import io.landfall.deployer.flink.FlinkRest;
@@ -33,6 +34,9 @@ final class PreconditionChecks {
             throws IOException, InterruptedException {
         if (!JobControl.allRun(flink.job(job))) {
             return Optional.of(Message.of("deploy.not-ready"));
+        }
+        if (deployment.verb() == DeploymentVerb.SAVEPOINT) {
+            return Optional.empty(); // nothing is stopped or started
         }
         int slots = flink.slots();
         if (slots < parallelism) {

@@ -16,8 +16,6 @@ public final class RowsText {
     /** Rounds fractions to 15 digits, so that 0.1 + 0.2 is 0.3 for people. Files have all digits. */
     public static final String FOR_PEOPLE = "SET extra_float_digits = 0";
 
-    private static final ObjectMapper ROWS = new ObjectMapper(); // columns stay in their order
-
     private RowsText() {}
 
     /** Labels of the columns. */
@@ -74,7 +72,9 @@ public final class RowsText {
 
     /** One JSON object a line. */
     public static void json(ResultSet rows, Appendable out) throws SQLException, IOException {
+        ObjectMapper mapper = new ObjectMapper(); // columns stay in their order
         List<String> names = names(rows);
+
         while (rows.next()) {
             Map<String, Object> row = new LinkedHashMap<>();
             for (int i = 1; i <= names.size(); i++) {
@@ -82,7 +82,7 @@ public final class RowsText {
                 boolean isPlain = value == null || value instanceof Number || value instanceof Boolean;
                 row.put(names.get(i - 1), isPlain ? value : rows.getString(i));
             }
-            out.append(ROWS.writeValueAsString(row)).append('\n');
+            out.append(mapper.writeValueAsString(row)).append('\n');
         }
     }
 }

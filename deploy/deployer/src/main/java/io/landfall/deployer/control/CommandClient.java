@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -120,7 +121,7 @@ public final class CommandClient implements AutoCloseable {
 
     @Override
     public void close() {
-        answers.close();
+        answers.close(CloseOptions.timeout(Duration.ZERO)); // It would wait for the answer to its last fetch.
         decoder.close();
     }
 }

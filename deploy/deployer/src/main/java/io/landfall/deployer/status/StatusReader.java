@@ -55,12 +55,15 @@ public final class StatusReader {
                 ? job(Optional.ofNullable(services.get("job")))
                 : JobStatus.absent(Optional.empty());
         List<LedgerEntry> entries = hdfs ? entries() : List.of();
-        List<FileStatus> files = hdfs ? files(entries) : List.of();
+        Optional<Path> folder = installation.inbox();
+        InboxFiles inbox = new InboxFiles(path -> isInInbox(folder, path));
+        Optional<String> inboxProblem = kafka ? readInbox(inbox) : Optional.empty();
+        List<FileStatus> files = hdfs ? files(entries, inbox) : List.of();
         List<PausedDataset> paused = hdfs ? paused() : List.of();
         List<ProposedDataset> proposed = hdfs ? proposed() : List.of();
         problems.addAll(installation.machineProblems());
         if (kafka && job.state().equals("RUNNING")) {
-            inboxProblem().ifPresent(problems::add);
+            inboxProblem.ifPresent(problems::add);
         }
         List<ReportFile> reports = reports();
         boolean healthy = processes.stream()
@@ -83,11 +86,18 @@ public final class StatusReader {
         problems.add("HDFS can't be read: " + e.getMessage());
     }
 
-    /** What the job reported last. It also notices a missing sentinel, and sees the inbox of a swarm. */
-    private Optional<String> inboxProblem() {
+    /** Reads the arrivals, and returns the problem that the job reported last. The job also notices a missing sentinel, and sees the inbox of a swarm. */
+    private Optional<String> readInbox(InboxFiles inbox) {
         List<StageEvent> changes = new ArrayList<>();
-        try (EventReader events = new EventReader(installation.connections().kafka(), List.of(EventType.MOUNT))) {
-            events.rest(changes::add);
+        try (EventReader events =
+                new EventReader(installation.connections().kafka(), List.of(EventType.MOUNT, EventType.FILE_ARRIVED))) {
+            events.rest(event -> {
+                if (event.type() == EventType.MOUNT) {
+                    changes.add(event);
+                } else {
+                    inbox.see(event);
+                }
+            });
         } catch (IOException e) {
             kafkaFailed(e);
         }
@@ -165,17 +175,7 @@ public final class StatusReader {
                 .toList());
     }
 
-    private List<FileStatus> files(List<LedgerEntry> entries) throws InterruptedException {
-        Optional<Path> folder = installation.inbox();
-        InboxFiles inbox = new InboxFiles(path -> isInInbox(folder, path));
-        if (kafka) {
-            try (EventReader events =
-                    new EventReader(installation.connections().kafka(), List.of(EventType.FILE_ARRIVED))) {
-                events.rest(inbox::see);
-            } catch (IOException e) {
-                kafkaFailed(e);
-            }
-        }
+    private List<FileStatus> files(List<LedgerEntry> entries, InboxFiles inbox) throws InterruptedException {
         try {
             return inbox.with(new LedgerReader(installation.connections().webHdfs()).files(entries));
         } catch (IOException e) {

@@ -57,12 +57,12 @@ public record LocalInstallation(LandfallSystem system) implements Installation {
 
     @Override
     public List<ProcessStatus> processes(Map<String, KnownState> services) throws IOException {
+        Set<String> wanted = system.processes().stream().map(ProcessSpec::name).collect(Collectors.toSet());
         boolean anyRuns = false;
-        for (ProcessSpec spec : system.processes()) {
-            anyRuns |= isRunning(spec.name());
+        for (String name : wanted) {
+            anyRuns = anyRuns || isRunning(name);
         }
         List<ProcessStatus> processes = new ArrayList<>();
-        Set<String> wanted = system.processes().stream().map(ProcessSpec::name).collect(Collectors.toSet());
         for (ProcessSpec spec : system.everyProcess()) {
             if (wanted.contains(spec.name())
                     || isRunning(spec.name())
