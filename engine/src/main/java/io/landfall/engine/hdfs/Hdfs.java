@@ -6,7 +6,6 @@ import io.landfall.contract.store.ContractFiles;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.OriginalSlice;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -139,9 +138,9 @@ public final class Hdfs implements ContractFiles {
     @Override
     public Optional<byte[]> read(String below) throws IOException {
         try (FSDataInputStream in = files.open(path(below))) {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            in.transferTo(bytes);
-            return Optional.of(bytes.toByteArray());
+            byte[] bytes = new byte[in.available()]; // Hadoop's streams know the length of their file
+            in.readFully(bytes);
+            return Optional.of(bytes);
         } catch (FileNotFoundException e) {
             return Optional.empty();
         }

@@ -15,9 +15,12 @@ import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.LocalRows;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.validation.RejectedRow;
+import io.landfall.format.source.BytesOriginal;
+import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,6 +35,7 @@ public final class ContractEffects {
     private static final int LONGEST_REASON = 200;
     private static final int MOST_RULES = 20;
     private static final int CANDIDATES = 50;
+    private static final int MAX_BYTES_IN_MEMORY = 4 << 20;
 
     private final Hdfs hdfs;
     private final PinnedContracts contracts;
@@ -117,12 +121,17 @@ public final class ContractEffects {
     }
 
     private SourceFile source(LedgerEntry entry) throws IOException {
-        return new SourceFile(
-                entry.file().name(),
-                hdfs.original(entry.raw().orElseThrow(), entry.bytes()),
-                arrivedAt(entry),
-                entry.parameters(),
-                hdfs.root());
+        return new SourceFile(entry.file().name(), original(entry), arrivedAt(entry), entry.parameters(), hdfs.root());
+    }
+
+    /** Finding a layout opens a file many times, which for a small one on HDFS takes longer than reading it. */
+    private Original original(LedgerEntry entry) throws IOException {
+        if (entry.bytes() > MAX_BYTES_IN_MEMORY) {
+            return hdfs.original(entry.raw().orElseThrow(), entry.bytes());
+        }
+        try (InputStream in = hdfs.open(entry.raw().orElseThrow(), entry.bytes())) {
+            return new BytesOriginal(in.readAllBytes());
+        }
     }
 
     private static Instant arrivedAt(LedgerEntry entry) {
