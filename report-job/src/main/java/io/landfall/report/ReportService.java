@@ -83,7 +83,7 @@ public final class ReportService {
                     settings.uri(Setting.HDFS),
                     settings.text(Setting.SPARK_MASTER),
                     settings.path(Setting.OUTBOX));
-            service.run(new BetweenReports(spark::uses, warmUp::run, System::gc));
+            service.run(new BetweenReports(spark::uses, warmUp::run, IdleHeap::shrink));
         } finally {
             ended.countDown();
         }

@@ -88,8 +88,9 @@ public record FlinkCluster(URI hdfs, int slots, Ports ports) {
     /** Options of the TaskManager's virtual machine. */
     public List<String> taskManagerJvm() {
         // Flink starts with the largest heap, which fills with garbage before any of it is collected.
-        return words(
-                ProcessMemoryUtils.generateJvmParametersStr(taskManagerMemory()).replaceFirst("-Xms\\d+", "-Xms448m"));
+        // This one grows only while collections take more than a twentieth of the time.
+        return words(ProcessMemoryUtils.generateJvmParametersStr(taskManagerMemory())
+                .replaceFirst("-Xms\\d+", "-Xms448m -XX:NewSize=96m -XX:GCTimeRatio=19"));
     }
 
     /**
@@ -136,8 +137,9 @@ public record FlinkCluster(URI hdfs, int slots, Ports ports) {
         configuration.set(ClusterOptions.ERROR_REGISTRATION_DELAY, Duration.ofMillis(300));
         configuration.set(ClusterOptions.REFUSED_REGISTRATION_DELAY, Duration.ofMillis(300));
         configuration.set(ClusterOptions.MAX_REGISTRATION_TIMEOUT, Duration.ofSeconds(1));
-        // A killed process is noticed after two calls that it does not take; a slow one has half a minute.
-        configuration.set(HeartbeatManagerOptions.HEARTBEAT_INTERVAL, Duration.ofSeconds(2));
+        // A killed process is noticed at the first call that it does not take; a slow one has half a minute.
+        configuration.set(HeartbeatManagerOptions.HEARTBEAT_INTERVAL, Duration.ofSeconds(5));
+        configuration.set(HeartbeatManagerOptions.HEARTBEAT_RPC_FAILURE_THRESHOLD, 1);
         configuration.set(HeartbeatManagerOptions.HEARTBEAT_TIMEOUT, Duration.ofSeconds(30));
     }
 
@@ -145,6 +147,9 @@ public record FlinkCluster(URI hdfs, int slots, Ports ports) {
         configuration.set(JobManagerOptions.TOTAL_PROCESS_MEMORY, MemorySize.ofMebiBytes(1024));
         configuration.set(TaskManagerOptions.TOTAL_PROCESS_MEMORY, MemorySize.ofMebiBytes(1536));
         configuration.set(TaskManagerOptions.NUM_TASK_SLOTS, slots);
+        // Network buffers are resident from the start, and no rows pass through them.
+        configuration.set(TaskManagerOptions.NETWORK_MEMORY_MIN, MemorySize.ofMebiBytes(16));
+        configuration.set(TaskManagerOptions.NETWORK_MEMORY_MAX, MemorySize.ofMebiBytes(16L * slots));
         // State is small and on the heap; nothing uses managed memory.
         configuration.set(TaskManagerOptions.MANAGED_MEMORY_SIZE, MemorySize.ZERO);
     }

@@ -66,6 +66,8 @@ final class JobProcesses {
                 .jvm(ProcessDefaults.WORKER)
                 .jvm("@" + settings.home().jdkOpenings("flink"))
                 .jvm(cluster.taskManagerJvm())
+                // The dictionaries of hundreds of columns are read at random, which is faster with large pages.
+                .jvm("-XX:+UseTransparentHugePages")
                 .jvm(FlinkCluster.TIMER_TICK, defaults.onlyRowsOptimised())
                 .jvm("-Dlog.file=" + table.log("taskmanager"))
                 .environment(settings.forParts())

@@ -42,7 +42,7 @@ final class ServiceProcesses {
                 .jvm(defaults.onlyRowsOptimised())
                 .jvm("@" + settings.home().jdkOpenings("report"))
                 .jvm("@" + settings.home().sparkMetrics())
-                .jvm("-Xms192m", "-Xmx1g")
+                .jvm("-Xms192m", "-Xmx1g", "-XX:-ShrinkHeapInSteps")
                 .environment(settings.forParts())
                 .prepare(() -> defaults.hdfsStorage().writeClientConfiguration(defaults.folder("report")))
                 .listens(settings.port(Setting.SPARK_UI_PORT));
