@@ -43,7 +43,7 @@ public enum Word {
     BUILD(Group.DEVELOPMENT, Needs.SOURCES, "Build all modules, without tests and checks"),
     TEST(Group.DEVELOPMENT, Needs.SOURCES, "Run all checks and tests; further arguments are Maven's"),
     CHAOS(Group.DEVELOPMENT, Needs.SOURCES, "Kill processes while files land, and prove that no row is lost"),
-    BENCH(Group.DEVELOPMENT, Needs.SOURCES, "Measure Landfall beside DuckDB, Spark and plain Java"),
+    BENCH(Group.DEVELOPMENT, Needs.SOURCES, "Measure Landfall beside Polars, DuckDB and Spark"),
     FUZZ(Group.DEVELOPMENT, Needs.SOURCES, "Search for inputs that break the readers of external files");
 
     final Group group;
