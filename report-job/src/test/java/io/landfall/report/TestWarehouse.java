@@ -44,7 +44,6 @@ import org.apache.poi.xwpf.usermodel.XWPFDocument;
 final class TestWarehouse {
     static final Path DATASETS = Path.of("../datasets");
     static final Path DAILY_CSV = Path.of("../samples/climate-daily/weather.csv");
-    static final Path HOURLY_CSV = Path.of("../samples/climate-hourly/seattle-weather-hourly-normals.csv");
 
     private static final LocalDate LANDED = LocalDate.of(2026, 1, 1);
 

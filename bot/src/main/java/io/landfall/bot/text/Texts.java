@@ -82,11 +82,6 @@ public final class Texts {
         return Notation.in(language()).number(number);
     }
 
-    /** A number with separators and at most 15 digits. */
-    public String number(double number) {
-        return Notation.in(language()).number(number);
-    }
-
     /** A day in digits. */
     public String day(LocalDate day) {
         return Notation.in(language()).day(day);

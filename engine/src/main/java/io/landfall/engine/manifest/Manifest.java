@@ -75,12 +75,7 @@ public record Manifest(
      * @param file the file
      * @param range one of its ranges
      */
-    public record FileRange(LandedFile file, RecordRange range) {
-        /** Whether it is the file's last one. */
-        public boolean isLastOfFile() {
-            return range.index() == file.ranges().size() - 1;
-        }
-    }
+    public record FileRange(LandedFile file, RecordRange range) {}
 
     /** All ranges of the files that go on, in order. */
     public List<FileRange> ranges() {

@@ -2,7 +2,6 @@ package io.landfall.engine.validation;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect;
-import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.engine.validation.RejectedRow.Fault;
@@ -48,11 +47,6 @@ public final class RowValidator {
         Scratch(List<ColumnValidator> checks) {
             columns = checks.stream().map(ColumnValidator::vector).toList();
         }
-    }
-
-    /** Compiles the contract. */
-    RowValidator(DatasetContract contract) {
-        this(contract.columns(), contract.csv(), contract.fileRules().keys());
     }
 
     /**

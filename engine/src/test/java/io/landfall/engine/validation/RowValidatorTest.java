@@ -96,7 +96,7 @@ class RowValidatorTest {
     @Test
     void convertsTextBehindRowsWithoutAValueWhateverTheBatchBeforeHeld() {
         DatasetContract contract = contract(RUSSIAN, List.of(NAME, COUNT, SPEED, KIND), List.of());
-        RowValidator validator = new RowValidator(contract);
+        RowValidator validator = validatorOf(contract);
         validator.validate(ParsedText.batch(contract, HEADER, ("я".repeat(100) + ";5;1;ток;\n").repeat(3)));
         TypedBatch batch = validator.validate(ParsedText.batch(contract, HEADER, ";5;1;;\ntorn\nда;5;1;;\n"));
         assertThat(batch.rejected()).extracting(RejectedRow::rule).containsExactly("required", "columns");
@@ -110,12 +110,12 @@ class RowValidatorTest {
         DatasetContract utf8 = contract(CsvDialect.DEFAULT, List.of(NAME), List.of());
         DatasetContract latin =
                 contract(CsvDialect.of("ISO-8859-1", ',', '"', 0, '.', List.of()), List.of(NAME), List.of());
-        assertThat(new RowValidator(utf8)
+        assertThat(validatorOf(utf8)
                         .validate(ParsedText.batch(utf8, List.of("name"), "möwe\n"))
                         .rejected())
                 .isEmpty();
         var bytes = ParsedText.batch(latin, List.of("name"), "möwe\n");
-        assertThat(new RowValidator(utf8).validate(bytes).rejected())
+        assertThat(validatorOf(utf8).validate(bytes).rejected())
                 .extracting(RejectedRow::rule)
                 .containsExactly("encoding");
     }
@@ -128,7 +128,7 @@ class RowValidatorTest {
                 List.of(
                         new PreprocessStep.SkipRows("name", "total"),
                         new PreprocessStep.Scale("speed", new BigDecimal("3.6"), BigDecimal.ONE)));
-        TypedBatch batch = new RowValidator(contract)
+        TypedBatch batch = validatorOf(contract)
                 .validate(ParsedText.batch(contract, HEADER, "a;5;10;ток;\ntotal;9;20;ток;\nb;5;;ток;\n"));
         TypedBatch done = new Preprocessing().apply(batch);
         assertThat(done.selected()).isEqualTo(2);
@@ -140,7 +140,7 @@ class RowValidatorTest {
 
     private static TypedBatch validate(String rows) {
         DatasetContract contract = contract(RUSSIAN, List.of(NAME, COUNT, SPEED, KIND), List.of());
-        return new RowValidator(contract).validate(ParsedText.batch(contract, HEADER, rows));
+        return validatorOf(contract).validate(ParsedText.batch(contract, HEADER, rows));
     }
 
     private static DatasetContract contract(CsvDialect dialect, List<Column> columns, List<PreprocessStep> steps) {
@@ -171,5 +171,10 @@ class RowValidatorTest {
                 List.of(),
                 Optional.empty(),
                 column.name());
+    }
+
+    private static RowValidator validatorOf(DatasetContract contract) {
+        return new RowValidator(
+                contract.columns(), contract.csv(), contract.fileRules().keys());
     }
 }

@@ -75,12 +75,4 @@ final class InboxWatchDriver {
     InboxMemory memory() {
         return memory;
     }
-
-    InboxWatch watch() {
-        return watch;
-    }
-
-    Inbox inbox() {
-        return inbox;
-    }
 }

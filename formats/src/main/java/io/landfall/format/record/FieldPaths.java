@@ -64,11 +64,6 @@ public final class FieldPaths {
         return names;
     }
 
-    /** The node of a field by its full name. */
-    public Node place(int field) {
-        return root.into(names.get(field));
-    }
-
     public Node root() {
         return root;
     }

@@ -143,17 +143,6 @@ public final class RecordBuilder {
         }
     }
 
-    /**
-     * Sets the name and the column of the next top-level value; the column is -1 if the contract doesn't declare it.
-     */
-    public void name(String name, int field) {
-        here = field < 0 ? Optional.empty() : Optional.of(paths.place(field));
-        hereName = name;
-        if (writesJson()) {
-            json.name(name);
-        }
-    }
-
     /** Adds a string. */
     public void text(String value) {
         if (writesJson()) {

@@ -13,9 +13,4 @@ public record Update(int updateId, Optional<Message> message, Optional<CallbackQ
     public static Update of(int updateId, CallbackQuery query) {
         return new Update(updateId, Optional.empty(), Optional.of(query));
     }
-
-    /** The name of its kind in {@code allowed_updates}. */
-    public String kind() {
-        return message.isPresent() ? "message" : "callback_query";
-    }
 }

@@ -2,7 +2,6 @@ package io.landfall.report.curated;
 
 import static org.apache.spark.sql.functions.col;
 import static org.apache.spark.sql.functions.from_utc_timestamp;
-import static org.apache.spark.sql.functions.unix_micros;
 
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.form.FormCheck;
@@ -33,11 +32,6 @@ public final class TimeColumn {
     /** The calendar day. */
     public Column day() {
         return local().cast("date");
-    }
-
-    /** Microseconds of local time since 1970-01-01T00:00. */
-    public Column micros() {
-        return unix_micros(local().cast("timestamp"));
     }
 
     /** The local time. */

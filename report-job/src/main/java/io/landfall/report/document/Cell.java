@@ -87,11 +87,6 @@ public sealed interface Cell {
         }
     }
 
-    /** A cell with a count. */
-    static Cell count(long count) {
-        return new Figure(BigDecimal.valueOf(count));
-    }
-
     /** A cell with a text. */
     static Cell text(String text) {
         return new Text(text);

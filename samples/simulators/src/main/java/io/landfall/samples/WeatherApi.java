@@ -66,11 +66,6 @@ public final class WeatherApi implements AutoCloseable {
         server.createContext(path, others);
     }
 
-    /** The port that it listens on. */
-    public int port() {
-        return server.getAddress().getPort();
-    }
-
     /** The queries that had a whole answer, in their order. */
     public List<String> answered() {
         return List.copyOf(answered);

@@ -117,11 +117,6 @@ public final class PublishedEvents implements AutoCloseable {
         return new TreeMap<>(changed);
     }
 
-    /** How many stages of files were published at least once. */
-    int stages() {
-        return dataByIdOfStage.size();
-    }
-
     int events() {
         return events;
     }
