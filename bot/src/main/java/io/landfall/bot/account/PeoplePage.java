@@ -1,5 +1,6 @@
 package io.landfall.bot.account;
 
+import io.landfall.contract.layout.FileRef;
 import io.javalin.http.BadRequestResponse;
 import io.javalin.http.Context;
 import io.javalin.router.JavalinDefaultRoutingApi;
@@ -155,7 +156,7 @@ record PeoplePage(WebAccounts web, WebCommands commands, Datasets datasets) impl
 
     private static List<String> chosen(Context context, Role role) {
         List<String> names = context.formParams("datasets");
-        if (!names.stream().allMatch(name -> name.matches("[a-z][a-z0-9-]{0,63}"))) {
+        if (!names.stream().allMatch(FileRef::isDataset)) {
             throw new BadRequestResponse(Pages.texts(context).get("account.choose"));
         }
         return role == Role.ADMIN ? List.of() : names;

@@ -23,7 +23,6 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ColumnMatches;
 import io.landfall.contract.store.ProposedContract;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -87,7 +86,7 @@ final class EditorPages implements WebFeature {
             commands.answer(
                     context,
                     request(Verb.JOIN, context)
-                            .with(Argument.CHANGES, new String(Json.bytes(edits), StandardCharsets.UTF_8)));
+                            .with(Argument.CHANGES, Json.text(edits)));
         } catch (InvalidEditException e) {
             context.status(HttpStatus.CONFLICT).result(Pages.texts(context).said(e.coded()));
         }

@@ -1,5 +1,6 @@
 package io.landfall.bot.contracts;
 
+import io.landfall.contract.layout.FileRef;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import io.landfall.contract.json.Json;
@@ -9,12 +10,9 @@ import io.landfall.contract.store.ContractStore;
 import io.landfall.contract.store.ProposedContract;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Finds the contract or proposal that an address names. */
 final class ShownContracts {
-    private static final Pattern DATASET = Pattern.compile("[a-z][a-z0-9-]{0,63}");
-
     private final LedgerFiles hdfs;
 
     ShownContracts(LedgerFiles hdfs) {
@@ -23,7 +21,7 @@ final class ShownContracts {
 
     static String dataset(Context context) {
         String dataset = context.pathParam("dataset");
-        if (!DATASET.matcher(dataset).matches()) {
+        if (!FileRef.isDataset(dataset)) {
             throw new NotFoundResponse(dataset);
         }
         return dataset;

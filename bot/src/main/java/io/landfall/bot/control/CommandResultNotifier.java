@@ -1,5 +1,6 @@
 package io.landfall.bot.control;
 
+import io.landfall.contract.layout.FileRef;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.event.EventReaction;
 import io.landfall.contract.command.Verb;
@@ -9,8 +10,6 @@ import io.landfall.contract.event.StageEvent;
 
 /** Brings the answers to commands to the chats that gave them, and remembers which datasets are paused. */
 public final class CommandResultNotifier implements EventReaction {
-    private static final String DATASET = "[a-z][a-z0-9-]{0,63}";
-
     private final PendingCommands commands;
     private final PausedDatasets paused;
 
@@ -25,7 +24,7 @@ public final class CommandResultNotifier implements EventReaction {
         if (event.data() instanceof CommandResult result) {
             commands.answer(transaction, result);
             String dataset = result.dataset().orElse("");
-            if (result.outcome() == Outcome.DONE && dataset.matches(DATASET)) {
+            if (result.outcome() == Outcome.DONE && FileRef.isDataset(dataset)) {
                 String verb = result.verb().orElse("");
                 if (verb.equals(Verb.PAUSE.word())) {
                     paused.pause(transaction, dataset, event.time());

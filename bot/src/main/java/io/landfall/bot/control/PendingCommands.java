@@ -17,7 +17,6 @@ import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.json.Json;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +65,7 @@ public final class PendingCommands {
                     commandId,
                     asked.chatId(),
                     asked.messageKey(),
-                    json(command));
+                    Json.text(command));
         }
         return Content.Text.of(command.html(asked.texts()));
     }
@@ -78,7 +77,7 @@ public final class PendingCommands {
                 row -> new Published(
                         row.getLong("chat_id"),
                         row.getString("message_key"),
-                        Json.read(row.getString("body").getBytes(StandardCharsets.UTF_8), PendingCommand.class)),
+                        Json.read(row.getString("body"), PendingCommand.class)),
                 commandId);
     }
 
@@ -86,7 +85,7 @@ public final class PendingCommands {
     public void change(Transaction transaction, String commandId, UnaryOperator<PendingCommand> change) {
         find(transaction, commandId).ifPresent(published -> {
             PendingCommand changed = change.apply(published.command());
-            transaction.update("update chat_command set body = ? where command_id = ?", json(changed), commandId);
+            transaction.update("update chat_command set body = ? where command_id = ?", Json.text(changed), commandId);
             Texts texts = messages.texts(transaction, published.chatId());
             messages.put(
                     transaction,
@@ -114,9 +113,5 @@ public final class PendingCommands {
                                             table,
                                             Optional.of(published.messageKey())))));
         }
-    }
-
-    private static String json(PendingCommand command) {
-        return new String(Json.bytes(command), StandardCharsets.UTF_8);
     }
 }

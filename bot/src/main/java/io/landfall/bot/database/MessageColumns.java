@@ -2,7 +2,6 @@ package io.landfall.bot.database;
 
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
-import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
@@ -12,13 +11,13 @@ public final class MessageColumns {
 
     /** The value for the column {@code coded}. */
     public static String coded(Message message) {
-        return new String(Json.bytes(message), StandardCharsets.UTF_8);
+        return Json.text(message);
     }
 
     /** Reads the message of a row; either column may be null. */
     public static Message read(ResultSet row, String textColumn) throws SQLException {
         return Transaction.text(row, "coded")
-                .map(json -> Json.read(json.getBytes(StandardCharsets.UTF_8), Message.class))
+                .map(json -> Json.read(json, Message.class))
                 .orElse(Message.NONE)
                 .beside(Transaction.text(row, textColumn).orElse(""));
     }

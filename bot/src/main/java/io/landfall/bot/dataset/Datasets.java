@@ -11,7 +11,6 @@ import io.landfall.contract.event.EventData.DatasetsChanged;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.sender.Senders;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,7 @@ public final class Datasets implements EventReaction {
         this.known = database.inTransaction(transaction -> transaction
                 .first(
                         "select body from known_datasets",
-                        row -> Json.read(row.getString("body").getBytes(StandardCharsets.UTF_8), Known.class))
+                        row -> Json.read(row.getString("body"), Known.class))
                 .orElse(new Known(Instant.EPOCH, List.of())));
     }
 
@@ -45,7 +44,7 @@ public final class Datasets implements EventReaction {
             transaction.update("delete from known_datasets");
             transaction.update(
                     "insert into known_datasets (body) values (?)",
-                    new String(Json.bytes(now), StandardCharsets.UTF_8));
+                    Json.text(now));
             known = now;
             changes.raise();
         }

@@ -3,7 +3,6 @@ package io.landfall.bot.deployment;
 import io.landfall.bot.database.Transaction;
 import io.landfall.contract.event.EventData.RedeployStep;
 import io.landfall.contract.json.Json;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 
@@ -22,7 +21,7 @@ public final class Deployments {
                 "insert into deployment (command_id, ended_at, body) values (?, ?, ?)",
                 last.commandId(),
                 at,
-                new String(Json.bytes(last), StandardCharsets.UTF_8));
+                Json.text(last));
     }
 
     /** The newest first. */
@@ -31,7 +30,7 @@ public final class Deployments {
                 "select ended_at, body from deployment order by ended_at desc, command_id limit ?",
                 row -> new Ended(
                         Transaction.instant(row, "ended_at").orElse(Instant.EPOCH),
-                        Json.read(row.getString("body").getBytes(StandardCharsets.UTF_8), RedeployStep.class)),
+                        Json.read(row.getString("body"), RedeployStep.class)),
                 most);
     }
 }

@@ -7,7 +7,6 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.schedule.ArrivedFile;
-import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -79,7 +78,7 @@ public final class FileStates {
     /** Keeps what is known. */
     void keep(Transaction transaction, FileState state) {
         RowCounts rows = state.rows().orElse(RowCounts.NONE);
-        String body = new String(Json.bytes(state), StandardCharsets.UTF_8);
+        String body = Json.text(state);
         int known = transaction.update(
                 "update landed_file set unusual = ?, sender = ?, stage = ?, arrived_at = ?, finished_at = ?, rows_read = ?, rows_stored = ?,"
                         + " rows_quarantined = ?, body = ? where file_key = ?",
@@ -369,6 +368,6 @@ public final class FileStates {
     }
 
     static FileState read(ResultSet row) throws SQLException {
-        return Json.read(row.getString("body").getBytes(StandardCharsets.UTF_8), FileState.class);
+        return Json.read(row.getString("body"), FileState.class);
     }
 }

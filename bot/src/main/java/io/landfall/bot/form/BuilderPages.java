@@ -26,7 +26,6 @@ import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.text.UntrustedText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.util.List;
@@ -121,13 +120,9 @@ public final class BuilderPages implements WebFeature {
     private void save(Context context) throws IOException, InterruptedException {
         commands.permit(context, Verb.FORM.role(), "form " + context.pathParam("dataset"));
         BuilderFields fields = new BuilderFields(context.formParamMap(), Pages.texts(context));
-        Request request = forms.change(context).with(Argument.SCHEDULE, json(fields.schedule()));
+        Request request = forms.change(context).with(Argument.SCHEDULE, Json.text(fields.schedule()));
         commands.answer(
                 context,
-                fields.hasPlan() ? request.with(Argument.PLAN, json(fields.plan(forms.contract(context)))) : request);
-    }
-
-    private static String json(Object value) {
-        return new String(Json.bytes(value), StandardCharsets.UTF_8);
+                fields.hasPlan() ? request.with(Argument.PLAN, Json.text(fields.plan(forms.contract(context)))) : request);
     }
 }

@@ -1,10 +1,9 @@
 package io.landfall.bot.incoming;
 
+import io.landfall.contract.text.Sha256;
 import io.landfall.bot.database.Transaction;
 import io.landfall.contract.json.Json;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -47,7 +46,7 @@ final class IncomingUpdates {
                         + " fetch first 1 rows only",
                 row -> new Stored(
                         row.getString("update_key"),
-                        Json.read(row.getString("body").getBytes(StandardCharsets.UTF_8), Incoming.class)));
+                        Json.read(row.getString("body"), Incoming.class)));
         return oldest.stream().findFirst();
     }
 
@@ -68,10 +67,6 @@ final class IncomingUpdates {
     }
 
     private static String digest(byte[] body) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(body), 0, 6);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Sha256.newDigest().digest(body), 0, 6);
     }
 }

@@ -13,7 +13,6 @@ import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.text.UntrustedText;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,7 +101,7 @@ public final class Mails {
                     "insert into outgoing_mail (address, subject, content, due_at) values (?, ?, ?, ?)",
                     address,
                     UntrustedText.line(subject, LONGEST_SUBJECT),
-                    new String(Json.bytes(content), StandardCharsets.UTF_8),
+                    Json.text(content),
                     clock.instant());
         }
     }
@@ -147,7 +146,7 @@ public final class Mails {
                                 row.getLong("seq"),
                                 row.getString("address"),
                                 row.getString("subject"),
-                                Json.read(row.getString("content").getBytes(StandardCharsets.UTF_8), Content.class),
+                                Json.read(row.getString("content"), Content.class),
                                 row.getInt("attempts")),
                         clock.instant()));
         if (next.isEmpty()) {

@@ -4,7 +4,6 @@ import io.landfall.bot.database.Transaction;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.json.Json;
-import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -73,7 +72,7 @@ public final class OutgoingMessages {
 
     /** Wants a message, or its new content if it is known and may change. */
     public void put(Transaction transaction, MessageRequest request) {
-        String content = new String(Json.bytes(request.content()), StandardCharsets.UTF_8);
+        String content = Json.text(request.content());
         Optional<String> known = transaction.first(
                 "select content from outgoing_message where message_key = ?", row -> row.getString(1), request.key());
         if (known.isEmpty()) {
@@ -231,7 +230,7 @@ public final class OutgoingMessages {
         return new OutgoingMessage(
                 row.getString("message_key"),
                 row.getLong("chat_id"),
-                Json.read(row.getString("content").getBytes(StandardCharsets.UTF_8), Content.class),
+                Json.read(row.getString("content"), Content.class),
                 Transaction.text(row, "reply_to"),
                 row.getInt("version"),
                 messageId == 0 ? Optional.empty() : Optional.of(messageId),

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.json.Json;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
 /** An event as the database keeps it: the event's fields, its data by the JSON of its type. */
@@ -19,11 +18,11 @@ record StoredEvent(String id, String key, String source, Instant time, int seque
                 event.sequence(),
                 event.type().topic(),
                 Json.mapper().valueToTree(event.data()));
-        return new String(Json.bytes(stored), StandardCharsets.UTF_8);
+        return Json.text(stored);
     }
 
     static StageEvent read(String json) {
-        StoredEvent stored = Json.read(json.getBytes(StandardCharsets.UTF_8), StoredEvent.class);
+        StoredEvent stored = Json.read(json, StoredEvent.class);
         return new StageEvent(
                 stored.id,
                 stored.key,

@@ -1,5 +1,6 @@
 package io.landfall.bot.people;
 
+import io.landfall.contract.layout.FileRef;
 import io.landfall.bot.command.BotCommand;
 import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.database.Transaction;
@@ -44,7 +45,7 @@ public final class InviteCommand implements BotCommand {
     public Content.Text answer(Transaction transaction, CommandCall asked) {
         List<String> words = asked.arguments();
         Optional<Role> role = words.isEmpty() ? Optional.empty() : Role.of(words.get(0));
-        boolean areDatasets = words.stream().skip(1).allMatch(word -> word.matches("[a-z][a-z0-9-]{0,63}"));
+        boolean areDatasets = words.stream().skip(1).allMatch(FileRef::isDataset);
         HtmlText text = new HtmlText(asked.texts());
         if (role.isEmpty() || !areDatasets) {
             text.say("want.role").line();

@@ -15,7 +15,6 @@ import io.landfall.contract.event.ReportField;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -65,7 +64,7 @@ final class FieldPages implements WebFeature {
                         .with(Argument.NAME, file.name())
                         .with(Argument.GENERATION, (long) file.generation())
                         .with(Argument.REVISION, report.revision() + 1)
-                        .with(Argument.TEXTS, new String(Json.bytes(texts), StandardCharsets.UTF_8)));
+                        .with(Argument.TEXTS, Json.text(texts)));
     }
 
     private ReportReady report(Context context) {

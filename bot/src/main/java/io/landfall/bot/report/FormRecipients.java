@@ -9,7 +9,6 @@ import io.landfall.contract.form.saved.FormSchedule;
 import io.landfall.contract.form.saved.FormSchedule.Recipients;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.json.Json;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Who gets the scheduled reports of saved forms. They are noted when one is requested, so that delivering it needs no HDFS. */
@@ -30,7 +29,7 @@ public final class FormRecipients {
                 "insert into form_recipients values (?, ?, ?) on conflict (dataset, form) do update set recipients = excluded.recipients",
                 form.dataset(),
                 form.form(),
-                new String(Json.bytes(form.schedule().recipients()), StandardCharsets.UTF_8));
+                Json.text(form.schedule().recipients()));
     }
 
     /**
@@ -47,7 +46,7 @@ public final class FormRecipients {
         return transaction
                 .first(
                         "select recipients from form_recipients where dataset = ? and form = ?",
-                        row -> Json.read(row.getString(1).getBytes(StandardCharsets.UTF_8), Recipients.class),
+                        row -> Json.read(row.getString(1), Recipients.class),
                         report.dataset(),
                         report.form())
                 .map(chosen -> new Recipients(

@@ -1,5 +1,6 @@
 package io.landfall.bot.report;
 
+import io.landfall.contract.text.Sha256;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.report.figure.Figures;
@@ -13,9 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /**
@@ -39,7 +37,7 @@ public final class OutboxDocuments implements DocumentSource {
                     + document.bytes());
         }
         byte[] bytes = Files.readAllBytes(file);
-        String hash = sha256(bytes);
+        String hash = Sha256.hex(bytes);
         if (!hash.equalsIgnoreCase(document.sha256())) {
             throw new IOException(document.path() + " is not what was announced: its SHA-256 is " + hash);
         }
@@ -91,13 +89,5 @@ public final class OutboxDocuments implements DocumentSource {
 
     private static UndeliverableException outside(String announced) {
         return new UndeliverableException("the path " + announced + " leads out of the outbox");
-    }
-
-    private static String sha256(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

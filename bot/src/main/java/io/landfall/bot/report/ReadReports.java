@@ -7,7 +7,6 @@ import io.landfall.bot.web.PageChanges;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.json.Json;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,10 +82,10 @@ public final class ReadReports {
             Optional<Figures> figures = report.file().isEmpty() ? outbox.figures(report) : Optional.empty();
             database.change(transaction -> transaction.update(
                     "update report set basis = ?, time_column = ?, figures = ? where report_id = ?",
-                    basis.map(ReadReports::json).orElse(""),
+                    basis.map(Json::text).orElse(""),
                     basis.map(ReportBasis::timeColumn)
                             .filter(column -> !column.isEmpty() && report.file().isEmpty()),
-                    figures.map(ReadReports::json),
+                    figures.map(Json::text),
                     report.reportId()));
             pages.touch();
         } catch (IOException | UndeliverableException e) {
@@ -97,9 +96,5 @@ public final class ReadReports {
                     report.reportId(),
                     clock.instant().plus(age.compareTo(MAX_RETRY_PAUSE) < 0 ? age : MAX_RETRY_PAUSE));
         }
-    }
-
-    private static String json(Object value) {
-        return new String(Json.bytes(value), StandardCharsets.UTF_8);
     }
 }

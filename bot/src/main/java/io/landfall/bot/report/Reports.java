@@ -11,7 +11,6 @@ import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
-import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -74,7 +73,7 @@ public final class Reports implements EventReaction {
                 report.reportId(),
                 fileId,
                 made.at(),
-                new String(Json.bytes(made), StandardCharsets.UTF_8));
+                Json.text(made));
     }
 
     /** The newest first. */
@@ -150,7 +149,7 @@ public final class Reports implements EventReaction {
     }
 
     private Made read(ResultSet row) throws SQLException {
-        Stored stored = Json.read(row.getString("body").getBytes(StandardCharsets.UTF_8), Stored.class);
+        Stored stored = Json.read(row.getString("body"), Stored.class);
         return new Made(
                 stored.report(),
                 stored.at(),

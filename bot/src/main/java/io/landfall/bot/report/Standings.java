@@ -8,7 +8,6 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.json.Json;
-import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -145,7 +144,7 @@ final class Standings {
 
     private static CurrentFile read(ResultSet row) throws SQLException {
         Optional<WithdrawnState> state = Transaction.text(row, "withdrawal")
-                .map(body -> Json.read(body.getBytes(StandardCharsets.UTF_8), WithdrawnState.class));
+                .map(body -> Json.read(body, WithdrawnState.class));
         Optional<String> successor =
                 state.flatMap(known -> Replacing.successor(known.withdrawn().coded()));
         Standing.Kind kind = state.isEmpty()

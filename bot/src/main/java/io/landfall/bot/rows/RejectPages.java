@@ -1,5 +1,6 @@
 package io.landfall.bot.rows;
 
+import io.landfall.contract.layout.FileRef;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
@@ -63,7 +64,7 @@ public final class RejectPages implements WebFeature {
     private static Map<String, String> file(Context context) {
         String dataset = context.pathParam("dataset");
         String fileId = context.pathParam("fileId");
-        if (!dataset.matches("[a-z][a-z0-9-]{0,63}") || !fileId.matches("[0-9a-f]{16}")) {
+        if (!FileRef.isDataset(dataset) || !fileId.matches("[0-9a-f]{16}")) {
             throw new NotFoundResponse();
         }
         return Map.of("dataset", dataset, "fileId", fileId);

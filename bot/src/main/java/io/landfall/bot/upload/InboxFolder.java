@@ -1,5 +1,6 @@
 package io.landfall.bot.upload;
 
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.InboxNames;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +20,6 @@ import java.util.stream.Stream;
 
 /** Puts files into the inbox, whole or not at all. */
 public final class InboxFolder {
-    private static final Pattern DATASET = Pattern.compile("[a-z][a-z0-9-]{0,63}");
     private static final Pattern NAME = Pattern.compile("[^./\\\\\\p{Cntrl}][^/\\\\\\p{Cntrl}]{0,119}");
 
     /** File systems take no longer ones. */
@@ -69,7 +69,7 @@ public final class InboxFolder {
 
     /** Key of the text that says what is wrong with a name or the name of a dataset; empty if nothing is. */
     static String problem(String dataset, String name) {
-        if (!dataset.isEmpty() && !DATASET.matcher(dataset).matches()) {
+        if (!dataset.isEmpty() && !FileRef.isDataset(dataset)) {
             return "send.dataset";
         }
         return NAME.matcher(name).matches() && name.getBytes(StandardCharsets.UTF_8).length <= MOST_BYTES

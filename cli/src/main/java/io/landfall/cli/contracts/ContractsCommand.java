@@ -1,5 +1,6 @@
 package io.landfall.cli.contracts;
 
+import io.landfall.contract.layout.FileRef;
 import io.landfall.cli.context.CommandContext;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.json.Json;
@@ -96,7 +97,7 @@ public final class ContractsCommand implements Callable<Integer> {
 
     private static ProposedContract proposed(WebHdfsFiles files, String dataset) throws IOException {
         Optional<byte[]> proposed =
-                dataset.matches("[a-z][a-z0-9-]{0,63}") ? files.read(Layout.draft(dataset)) : Optional.empty();
+                FileRef.isDataset(dataset) ? files.read(Layout.draft(dataset)) : Optional.empty();
         return Json.read(
                 proposed.orElseThrow(() -> Refusal.wrongInput("there is no contract for '" + Terminal.plain(dataset)
                         + "', neither in force nor proposed; ./landfall contracts lists them")),

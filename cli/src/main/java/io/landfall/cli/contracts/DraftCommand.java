@@ -1,5 +1,6 @@
 package io.landfall.cli.contracts;
 
+import io.landfall.contract.layout.FileRef;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.VerbLine;
 import io.landfall.cli.context.WrongInputException;
@@ -81,7 +82,7 @@ public final class DraftCommand implements Callable<Integer> {
         String dataset = named.or(() ->
                         out.map(CONTRACT::matcher).filter(Matcher::matches).map(name -> name.group(1)))
                 .orElse("");
-        if (!dataset.isEmpty() && !dataset.matches("[a-z][a-z0-9-]{0,63}")) {
+        if (!dataset.isEmpty() && !FileRef.isDataset(dataset)) {
             throw new WrongInputException(
                     "--dataset " + dataset + ": must be lowercase letters, digits and -, a letter first");
         }

@@ -1,5 +1,6 @@
 package io.landfall.cli.data;
 
+import io.landfall.contract.layout.FileRef;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.WrongInputException;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -53,7 +54,7 @@ public final class RejectsCommand implements Callable<Integer> {
     }
 
     private void run() throws WrongInputException, IOException {
-        if (!dataset.matches("[a-z][a-z0-9-]{0,63}")) {
+        if (!FileRef.isDataset(dataset)) {
             throw new WrongInputException("there is no dataset " + dataset);
         }
         Path folder = context.folder().resolve(out);

@@ -1,5 +1,6 @@
 package io.landfall.cli.demo;
 
+import io.landfall.contract.text.Sha256;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -7,10 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -61,7 +59,7 @@ public final class DemoFiles {
                 .filter(entry -> entry.file().fileId().equals(fileId))
                 .findFirst();
         int generation = before.map(entry -> entry.file().generation()).orElse(0);
-        boolean known = before.isPresent() && before.get().sha256().equals(sha256(sample));
+        boolean known = before.isPresent() && before.get().sha256().equals(Sha256.hex(Files.readAllBytes(sample)));
         copy(sample, inbox.resolve(contract.dataset()).resolve(name));
         return new DemoFile(
                 contract.dataset(),
@@ -79,13 +77,5 @@ public final class DemoFiles {
         Path temporary = target.resolveSibling("." + target.getFileName() + ".part");
         Files.copy(sample, temporary, StandardCopyOption.REPLACE_EXISTING);
         Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    private static String sha256(Path file) throws IOException {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.collect.api;
 
+import io.landfall.contract.text.Sha256;
 import io.landfall.collect.handover.HandOver;
 import io.landfall.collect.handover.JobCommands;
 import io.landfall.contract.hdfs.WebHdfs;
@@ -164,7 +165,7 @@ final class Answers {
                 request.name(),
                 content.length,
                 fetchedAt,
-                HandOver.sha256(content),
+                Sha256.hex(content),
                 asked(request),
                 request.day(),
                 complete,
@@ -175,7 +176,7 @@ final class Answers {
     void keep(ApiRequest request, byte[] content) throws IOException, InterruptedException {
         CollectedInput before = known.get(request.name());
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-        boolean changed = before == null || !before.sha256().equals(HandOver.sha256(content));
+        boolean changed = before == null || !before.sha256().equals(Sha256.hex(content));
         CollectedInput answer = input(request, content, now, request.complete(), changed);
         if (changed) {
             handOver.store(answer, content);

@@ -8,15 +8,12 @@ import io.landfall.contract.schedule.SteadyTime;
 import io.landfall.contract.source.CollectedInput;
 import io.landfall.contract.source.CollectedInputs;
 import java.io.IOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,15 +115,6 @@ public final class HandOver {
         }
         lists = all.size();
         return all;
-    }
-
-    /** The SHA-256 of a content, in hex. */
-    public static String sha256(byte[] content) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 
     /** Puts the content of an input on HDFS. */

@@ -1,6 +1,6 @@
 package io.landfall.collect.topic;
 
-import io.landfall.collect.handover.HandOver;
+import io.landfall.contract.text.Sha256;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.source.CollectedInput;
 import java.io.ByteArrayOutputStream;
@@ -89,7 +89,7 @@ final class MessageRange {
                 name,
                 content.length,
                 time,
-                HandOver.sha256(content),
+                Sha256.hex(content),
                 "",
                 LocalDate.ofInstant(time, ZoneOffset.UTC),
                 true,

@@ -1,5 +1,6 @@
 package io.landfall.collect.topic;
 
+import io.landfall.contract.text.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -42,7 +43,7 @@ class DecodeOrdersTest extends CollectorFixture {
         UnitRef unit = UnitRef.of(generation(1));
         LedgerEntry entry = LedgerEntry.of(unit, generation(1))
                 .version(range.content().length, Instant.EPOCH)
-                .content(Optional.of(copy), HandOver.sha256(range.content()))
+                .content(Optional.of(copy), Sha256.hex(range.content()))
                 .ranges(List.of(new RangeResult(0, 0, 9, new RowCounts(1, 0, 1, 0), Map.of(), List.of())))
                 .time(LedgerEntry.SEALED, Instant.EPOCH)
                 .build();

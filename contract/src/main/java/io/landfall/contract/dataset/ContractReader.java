@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.text.Sha256;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.layout.Layout;
@@ -9,12 +10,9 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +69,7 @@ public final class ContractReader {
                 tables.put(table, ContractYaml.decode(name.replace(SUFFIX, "." + table + TABLE_SUFFIX), content));
             }
         }
-        return ContractParser.read(ContractYaml.read(name, yaml), sha256(document), sql, tables);
+        return ContractParser.read(ContractYaml.read(name, yaml), Sha256.hex(document), sql, tables);
     }
 
     /**
@@ -222,14 +220,6 @@ public final class ContractReader {
     private static byte[] firstBytes(Path file) throws IOException {
         try (InputStream stream = Files.newInputStream(file)) {
             return stream.readNBytes(ContractYaml.MOST_BYTES + 1);
-        }
-    }
-
-    private static String sha256(byte[] document) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(document));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.layout.FileRef;
 import com.fasterxml.jackson.core.JsonPointer;
 import io.landfall.contract.layout.Layout;
 import java.util.Locale;
@@ -7,7 +8,6 @@ import java.util.Locale;
 /** The name of a dataset, which is also its folder. The standard allows any {@code id}, so it may have to be derived. */
 final class DatasetName {
     private static final JsonPointer ID = JsonPointer.compile("/id");
-    private static final String NAME = "[a-z][a-z0-9-]{0,63}";
     private static final String ANY_UUID = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
 
     private DatasetName() {}
@@ -17,8 +17,8 @@ final class DatasetName {
         String id = document.text(ID).orElse("");
         String last = id.substring(id.lastIndexOf(':') + 1);
         String table = document.text(JsonPointer.compile("/schema/0/name")).orElse("");
-        String name = id.matches(NAME) ? id : cleaned(last.matches(ANY_UUID + "|[\\d.]+") ? table : last);
-        if (!name.matches(NAME)) {
+        String name = FileRef.isDataset(id) ? id : cleaned(last.matches(ANY_UUID + "|[\\d.]+") ? table : last);
+        if (!FileRef.isDataset(name)) {
             problems.value(
                     ID,
                     MessageExcerpt.quoted(id)

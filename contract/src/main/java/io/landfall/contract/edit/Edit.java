@@ -10,7 +10,6 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -51,7 +50,7 @@ public record Edit(@JsonSetter(nulls = Nulls.AS_EMPTY) String column, Attribute 
                         Stream.of(Attribute.values()).map(Attribute::word).toList()));
         Edit[] edits;
         try {
-            edits = Json.read(json.getBytes(StandardCharsets.UTF_8), Edit[].class);
+            edits = Json.read(json, Edit[].class);
         } catch (UncheckedIOException e) {
             wrong.initCause(e);
             throw wrong;

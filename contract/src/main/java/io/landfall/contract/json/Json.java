@@ -1,5 +1,6 @@
 package io.landfall.contract.json;
 
+import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -62,6 +63,11 @@ public final class Json {
         }
     }
 
+    /** Writes a value as JSON text, with the same content as {@link #bytes}. */
+    public static String text(Object value) {
+        return new String(bytes(value), StandardCharsets.UTF_8);
+    }
+
     /** Writes a value as indented JSON text, for people. */
     public static String pretty(Object value) {
         try {
@@ -86,5 +92,10 @@ public final class Json {
         } catch (IOException e) {
             throw new UncheckedIOException("can't read " + type.getSimpleName() + " from JSON: " + e.getMessage(), e);
         }
+    }
+
+    /** The same from JSON text. */
+    public static <T> T read(String json, Class<T> type) {
+        return read(json.getBytes(StandardCharsets.UTF_8), type);
     }
 }

@@ -1,9 +1,9 @@
 package io.landfall.contract.layout;
 
+import io.landfall.contract.text.Sha256;
 import io.landfall.contract.text.NameSpellings;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -50,27 +50,28 @@ public record FileRef(String dataset, String fileId, int generation, String name
         return hex;
     }
 
-    static void checkDataset(String dataset) {
+    /** Whether a text can be a dataset's name, and so may stand in a path. */
+    public static boolean isDataset(String dataset) {
         boolean fits = !dataset.isEmpty() && dataset.length() <= LONGEST_DATASET;
         for (int i = 0; fits && i < dataset.length(); i++) {
             char c = dataset.charAt(i);
             fits = (c >= 'a' && c <= 'z') || (i > 0 && (c == '-' || (c >= '0' && c <= '9')));
         }
-        if (!fits) {
+        return fits;
+    }
+
+    static void checkDataset(String dataset) {
+        if (!isDataset(dataset)) {
             throw new IllegalArgumentException("dataset name " + dataset + " must match [a-z][a-z0-9-]{0,63}");
         }
     }
 
     /** The id that all generations of the file with this name share. */
     public static String idOf(String dataset, String name) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(dataset.getBytes(StandardCharsets.UTF_8));
-            digest.update((byte) 0);
-            return HexFormat.of().formatHex(digest.digest(name.getBytes(StandardCharsets.UTF_8)), 0, 8);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        MessageDigest digest = Sha256.newDigest();
+        digest.update(dataset.getBytes(StandardCharsets.UTF_8));
+        digest.update((byte) 0);
+        return HexFormat.of().formatHex(digest.digest(name.getBytes(StandardCharsets.UTF_8)), 0, 8);
     }
 
     /** The ids that a file with this name may have, its own first: it keeps that of the {@link NameSpellings spelling} that came first. */

@@ -1,7 +1,6 @@
 package io.landfall.contract.message;
 
 import io.landfall.contract.json.Json;
-import java.nio.charset.StandardCharsets;
 
 /** The reason of a row in a quarantine part. */
 public final class StoredReason {
@@ -17,7 +16,7 @@ public final class StoredReason {
         if (coded.isEmpty()) {
             return Message.uncodedFaults(reason);
         }
-        Message message = Json.read(coded.getBytes(StandardCharsets.UTF_8), Message.class);
+        Message message = Json.read(coded, Message.class);
         return Message.isKnown(message) ? message : Message.text(reason);
     }
 }

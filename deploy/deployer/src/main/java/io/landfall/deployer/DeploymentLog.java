@@ -4,7 +4,6 @@ import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +40,7 @@ public final class DeploymentLog {
         }
         numbers.sort(null);
         for (long number : numbers) {
-            known.add(Json.read(hdfs.read(path(number)).getBytes(StandardCharsets.UTF_8), Deployment.class));
+            known.add(Json.read(hdfs.read(path(number)), Deployment.class));
         }
         return List.copyOf(known);
     }

@@ -7,7 +7,6 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.draft.ColumnDraft.Values;
 import io.landfall.engine.layout.row.HeaderKey;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -295,6 +294,6 @@ final class DraftWriter {
 
     /** As a string of JSON, which YAML reads as well. */
     private static String quoted(Object value) {
-        return new String(Json.bytes(value.toString()), StandardCharsets.UTF_8);
+        return Json.text(value.toString());
     }
 }

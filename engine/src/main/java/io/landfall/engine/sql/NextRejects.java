@@ -7,7 +7,6 @@ import io.landfall.engine.sql.SqlAnswer.Rejected;
 import io.landfall.engine.validation.RejectedRow.Fault;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +26,7 @@ final class NextRejects {
 
     private void read() throws IOException {
         String line = lines.readLine();
-        next = line == null ? null : Json.read(line.getBytes(StandardCharsets.UTF_8), Rejected.class);
+        next = line == null ? null : Json.read(line, Rejected.class);
     }
 
     /** Number of the next row; the largest number behind the last one. */

@@ -1,7 +1,6 @@
 package io.landfall.engine.storage;
 
 import io.landfall.contract.json.Json;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -37,7 +36,7 @@ final class FooterRows {
 
     /** The footer's metadata. */
     Map<String, String> metadata() {
-        return Map.of(KEY, new String(Json.bytes(rows), StandardCharsets.UTF_8));
+        return Map.of(KEY, Json.text(rows));
     }
 
     /** What a footer says; nothing if it says nothing of files. */
@@ -45,7 +44,7 @@ final class FooterRows {
         FooterRows footer = new FooterRows();
         String json = metadata.get(KEY);
         if (json != null) {
-            Counts counts = Json.read(("{\"rows\":" + json + "}").getBytes(StandardCharsets.UTF_8), Counts.class);
+            Counts counts = Json.read("{\"rows\":" + json + "}", Counts.class);
             counts.rows().forEach(footer::add);
         }
         return footer;

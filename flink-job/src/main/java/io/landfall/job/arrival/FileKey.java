@@ -1,8 +1,8 @@
 package io.landfall.job.arrival;
 
+import io.landfall.contract.text.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * A 128-bit hash of a path in the inbox. It is taken from SHA-256 because untrusted users choose the names.
@@ -11,7 +11,7 @@ import java.security.NoSuchAlgorithmException;
  * @param low lower half; {@code high} and {@code low} are never both 0
  */
 record FileKey(long high, long low) {
-    private static final ThreadLocal<MessageDigest> DIGEST = ThreadLocal.withInitial(FileKey::sha256);
+    private static final ThreadLocal<MessageDigest> DIGEST = ThreadLocal.withInitial(Sha256::newDigest);
 
     /** The key of a path below one of the inbox's folders. */
     static FileKey of(String path) {
@@ -38,13 +38,5 @@ record FileKey(long high, long low) {
             number = (number << 8) | (bytes[i] & 0xff);
         }
         return number;
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

@@ -54,7 +54,7 @@ record LegacyFile(
         if (path.endsWith(".jsonl")) {
             return new String(content, StandardCharsets.UTF_8)
                     .lines()
-                    .map(line -> Json.read(line.getBytes(StandardCharsets.UTF_8), LegacyFile.class))
+                    .map(line -> Json.read(line, LegacyFile.class))
                     .toList();
         }
         ObjectNode json = Json.read(content, ObjectNode.class);

@@ -1,5 +1,6 @@
 package io.landfall.format.sheet;
 
+import io.landfall.contract.text.Sha256;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.format.container.Container;
 import io.landfall.format.source.ContentLimits;
@@ -11,7 +12,6 @@ import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -108,13 +108,11 @@ public final class RecentBooks {
 
     private static String sha256(Original data) throws IOException {
         try (SeekableByteChannel in = data.open()) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            MessageDigest digest = Sha256.newDigest();
             for (ByteBuffer block = ByteBuffer.allocate(MIN_BYTES); in.read(block) >= 0; block.clear()) {
                 digest.update(block.flip());
             }
             return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
         }
     }
 

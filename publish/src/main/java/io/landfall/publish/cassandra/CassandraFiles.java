@@ -7,7 +7,6 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.publish.targets.Target;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -92,8 +91,8 @@ final class CassandraFiles {
                 entry.file().fileId(),
                 generation,
                 ChronoUnit.MICROS.between(Instant.EPOCH, entry.sealedAt()),
-                json(parts),
-                json(FileOrder.of(entry)));
+                Json.text(parts),
+                Json.text(FileOrder.of(entry)));
     }
 
     /** Notes a generation before its rows are written or deleted, so that its keys are settled after a crash, too. */
@@ -103,7 +102,7 @@ final class CassandraFiles {
                     "INSERT INTO landfall_unsettled (dataset, file_key, parts) VALUES (?, ?, ?)",
                     dataset.name(),
                     key,
-                    json(parts));
+                    Json.text(parts));
         }
     }
 
@@ -121,11 +120,7 @@ final class CassandraFiles {
         session.execute("DELETE FROM landfall_unsettled WHERE dataset = ?", dataset.name());
     }
 
-    private static String json(Object value) {
-        return new String(Json.bytes(value), StandardCharsets.UTF_8);
-    }
-
     private static <T> T read(Row row, String column, Class<T> type) {
-        return Json.read(String.valueOf(row.getString(column)).getBytes(StandardCharsets.UTF_8), type);
+        return Json.read(String.valueOf(row.getString(column)), type);
     }
 }

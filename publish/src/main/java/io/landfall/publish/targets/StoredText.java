@@ -1,11 +1,10 @@
 package io.landfall.publish.targets;
 
+import io.landfall.contract.text.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Fits names and values to the limits of targets. Lengths are bytes of UTF-8. */
@@ -39,13 +38,9 @@ public final class StoredText {
         if (encoded.length <= maxBytes) {
             return text;
         }
-        try {
-            String end = "~"
-                    + HexFormat.of()
-                            .formatHex(MessageDigest.getInstance("SHA-256").digest(encoded), 0, HASH_BYTES);
-            return truncated(text, maxBytes - end.length()) + end;
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        String end = "~"
+                + HexFormat.of()
+                        .formatHex(Sha256.newDigest().digest(encoded), 0, HASH_BYTES);
+        return truncated(text, maxBytes - end.length()) + end;
     }
 }

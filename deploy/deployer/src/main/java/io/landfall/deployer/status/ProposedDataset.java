@@ -6,7 +6,6 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.deployer.terminal.Terminal;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +27,7 @@ public record ProposedDataset(String dataset, long rows, long passing) {
                     entry.name().startsWith(".") ? Optional.empty() : hdfs.find(Layout.DRAFTS + "/" + entry.name());
             if (json.isPresent()) {
                 ProposedContract proposed =
-                        Json.read(json.get().getBytes(StandardCharsets.UTF_8), ProposedContract.class);
+                        Json.read(json.get(), ProposedContract.class);
                 proposals.add(new ProposedDataset(proposed.dataset(), proposed.rows(), proposed.passing()));
             }
         }

@@ -1,5 +1,6 @@
 package io.landfall.job.control.contracts;
 
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -25,7 +26,7 @@ final class ProposedContracts {
 
     /** The contract that is proposed for a new dataset, if there is one. */
     Optional<ProposedContract> find(String dataset) throws IOException {
-        return dataset.matches("[a-z][a-z0-9-]{0,63}")
+        return FileRef.isDataset(dataset)
                 ? LostFile.read(hdfs, Layout.draft(dataset), ProposedContract.class)
                 : Optional.empty();
     }

@@ -14,7 +14,6 @@ import io.landfall.engine.correction.EditCells;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,7 +38,7 @@ public final class OrderedCorrections {
     private static List<EditCells.Cell> parse(String json) throws RefusedException {
         List<EditCells.Cell> cells;
         try {
-            cells = Arrays.asList(Json.read(json.getBytes(StandardCharsets.UTF_8), EditCells.Cell[].class));
+            cells = Arrays.asList(Json.read(json, EditCells.Cell[].class));
         } catch (UncheckedIOException e) {
             throw new RefusedException(Message.of("correction.bad-cells"));
         }

@@ -1,5 +1,6 @@
 package io.landfall.job.control.files;
 
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
@@ -21,7 +22,7 @@ public final class ResumeDataset implements Handler {
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
         String dataset = order.required(Argument.DATASET);
-        if (!dataset.matches("[a-z][a-z0-9-]{0,63}") || !hdfs.exists(Layout.pause(dataset))) {
+        if (!FileRef.isDataset(dataset) || !hdfs.exists(Layout.pause(dataset))) {
             return Answer.done(Message.of("command.resume.before").with("dataset", Order.shortened(dataset)));
         }
         hdfs.delete(Layout.pause(dataset));

@@ -1,5 +1,6 @@
 package io.landfall.job.control.janitor;
 
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -50,7 +51,6 @@ public final class Janitor {
             "control");
     private static final List<String> PART_FOLDERS = List.of("curated", "quarantine", Layout.TABLES);
     private static final Pattern TEMPORARY = Pattern.compile("\\..+\\.tmp");
-    private static final Pattern DATASET = Pattern.compile("[a-z][a-z0-9-]{0,63}");
     private static final Pattern UNIT = Pattern.compile("u[0-9a-f]{16}|[0-9a-f]{16}-g[1-9]\\d{0,8}");
     /** Names of parts; the first group is the unit. */
     static final Pattern PART = Pattern.compile("(" + UNIT.pattern() + ")-r\\d{5,9}(?:\\.[a-z][a-z0-9_]*)?\\.parquet");
@@ -96,13 +96,13 @@ public final class Janitor {
         }
         for (String folder : PART_FOLDERS) {
             for (Child dataset : hdfs.list(folder)) {
-                if (dataset.folder() && DATASET.matcher(dataset.name()).matches()) {
+                if (dataset.folder() && FileRef.isDataset(dataset.name())) {
                     parts(dataset, now.minus(older), sweep);
                 }
             }
         }
         for (Child dataset : hdfs.list(Layout.QUEUE)) {
-            if (dataset.folder() && DATASET.matcher(dataset.name()).matches()) {
+            if (dataset.folder() && FileRef.isDataset(dataset.name())) {
                 claims(dataset, now.minus(older), sweep);
             }
         }
@@ -134,7 +134,7 @@ public final class Janitor {
 
     private boolean isOfAnOpenUnit(Child temporary) throws IOException {
         String[] path = temporary.path().split("/", -1);
-        if (path.length < 3 || !DATASET.matcher(path[1]).matches()) {
+        if (path.length < 3 || !FileRef.isDataset(path[1])) {
             return false;
         }
         Matcher id = UNIT.matcher(path[path.length - 2] + "/" + path[path.length - 1]);

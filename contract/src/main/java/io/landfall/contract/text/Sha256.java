@@ -1,0 +1,23 @@
+package io.landfall.contract.text;
+
+import java.util.HexFormat;
+import java.security.NoSuchAlgorithmException;
+import java.security.MessageDigest;
+/** The hash of contents, ids and secret codes. */
+public final class Sha256 {
+    private Sha256() {}
+
+    /** The hash of some bytes, as 64 lowercase hex digits. */
+    public static String hex(byte[] bytes) {
+        return HexFormat.of().formatHex(newDigest().digest(bytes));
+    }
+
+    /** For content that arrives in pieces. */
+    public static MessageDigest newDigest() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}
