@@ -1,12 +1,12 @@
 package io.landfall.bot.account;
 
 import io.landfall.bot.control.OwnCommands;
+import io.landfall.bot.control.OwnCommands.Result;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.person.Person;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Role;
-import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.message.Message;
 import java.time.Instant;
 import java.util.List;
@@ -18,26 +18,26 @@ import java.util.Optional;
  */
 record LoginHandler(WebAccounts web) implements OwnCommands.Handler {
     @Override
-    public OwnCommands.Result execute(Transaction transaction, Request request) {
+    public Result execute(Transaction transaction, Request request) {
         Optional<String> start = web.linkStart();
         if (start.isEmpty()) {
-            return refused(Message.of("login.none"));
+            return Result.refused(Message.of("login.none"));
         }
         Instant now = web.clock.instant();
         Instant end = Instant.ofEpochSecond(Math.min(
                 request.get(Argument.UNTIL), now.plus(AccountLinks.SHORT_LIFE).getEpochSecond()));
         if (end.isBefore(now)) {
-            return refused(Message.of("login.expired"));
+            return Result.refused(Message.of("login.expired"));
         }
         boolean isFirst = request.find(Argument.FIRST).orElse(false);
         if (isFirst && web.accounts.hasAdmin(transaction)) {
-            return refused(Message.of("login.has-admin"));
+            return Result.refused(Message.of("login.has-admin"));
         }
         Optional<String> name = request.find(Argument.PERSON);
         Optional<Long> id =
                 name.flatMap(given -> web.accounts.named(transaction, given)).map(Accounts.Account::id);
         if (name.isPresent() && id.isEmpty()) {
-            return refused(Message.of("login.unknown").with("name", name.get()));
+            return Result.refused(Message.of("login.unknown").with("name", name.get()));
         }
         Role role = id.flatMap(known -> web.persons.find(transaction, known))
                 .map(Person::role)
@@ -47,10 +47,6 @@ record LoginHandler(WebAccounts web) implements OwnCommands.Handler {
                 new AccountLinks.Link(request.get(Argument.CODE_HASH), id, role, List.of(), end),
                 isFirst ? AccountLinks.FIRST_START : AccountLinks.COMMAND_LINE);
         web.note(transaction, "cli", "login", name.orElse(""));
-        return new OwnCommands.Result(Outcome.DONE, Message.of("login.link").with("start", start.get()));
-    }
-
-    private static OwnCommands.Result refused(Message reason) {
-        return new OwnCommands.Result(Outcome.REFUSED, reason);
+        return Result.done(Message.of("login.link").with("start", start.get()));
     }
 }

@@ -19,7 +19,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 
 /** The pages and the command for people with a password, and what they share. */
 public final class WebAccounts {
@@ -75,7 +74,7 @@ public final class WebAccounts {
 
     /** Enters a change into the record of commands. */
     void note(Transaction transaction, String by, String verb, String arguments) {
-        new CommandRecords(clock).done(transaction, "web-" + UUID.randomUUID(), by, verb, arguments);
+        new CommandRecords(clock).done(transaction, WebCommands.newId(), by, verb, arguments);
     }
 
     static String field(Context context, String name) {

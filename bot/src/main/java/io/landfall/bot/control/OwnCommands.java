@@ -30,7 +30,15 @@ public final class OwnCommands implements EventReaction {
     }
 
     /** What came of a command. */
-    public record Result(Outcome outcome, Message message) {}
+    public record Result(Outcome outcome, Message message) {
+        public static Result done(Message message) {
+            return new Result(Outcome.DONE, message);
+        }
+
+        public static Result refused(Message reason) {
+            return new Result(Outcome.REFUSED, reason);
+        }
+    }
 
     /** Calls {@code onChange} after each command. */
     public OwnCommands(Map<Verb, Handler> handlers, OutgoingEvents events, Runnable onChange, Clock clock) {
@@ -52,7 +60,7 @@ public final class OwnCommands implements EventReaction {
         }
         Request request = new Request(verb.orElseThrow(), command.arguments());
         Result result = request.problem()
-                .map(problem -> new Result(Outcome.REFUSED, problem))
+                .map(Result::refused)
                 .orElseGet(() -> handler.get().execute(transaction, request));
         events.publish(
                 transaction,

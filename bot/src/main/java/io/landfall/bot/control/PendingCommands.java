@@ -14,8 +14,6 @@ import io.landfall.contract.command.Request;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
-import io.landfall.contract.event.EventType;
-import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.json.Json;
 import java.time.Clock;
 import java.util.Map;
@@ -49,16 +47,8 @@ public final class PendingCommands {
             return Content.Text.of(asked.texts().get("not-permitted.dataset"));
         }
         String commandId = "telegram-" + asked.key();
-        events.publish(
-                transaction,
-                new StageEvent(
-                        commandId,
-                        arguments.getOrDefault("dataset", verb),
-                        StageEvent.BOT,
-                        clock.instant(),
-                        EventType.COMMAND.sequence(),
-                        new EventData.Command(
-                                verb, arguments, "telegram:" + asked.person().id())));
+        events.publishCommand(transaction, commandId, new EventData.Command(
+                                verb, arguments, "telegram:" + asked.person().id()), clock.instant());
         if (find(transaction, commandId).isEmpty()) {
             transaction.update(
                     "insert into chat_command (command_id, chat_id, message_key, body) values (?, ?, ?, ?)",

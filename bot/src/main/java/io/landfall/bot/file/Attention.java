@@ -1,12 +1,12 @@
 package io.landfall.bot.file;
 
 import io.landfall.bot.control.OwnCommands;
+import io.landfall.bot.control.OwnCommands.Result;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.person.Person;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
-import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import java.util.List;
@@ -83,7 +83,7 @@ public final class Attention implements OwnCommands.Handler {
     }
 
     @Override
-    public OwnCommands.Result execute(Transaction transaction, Request request) {
+    public Result execute(Transaction transaction, Request request) {
         String dataset = request.get(Argument.DATASET);
         String fileId = request.get(Argument.FILE_ID);
         boolean undoes = request.find(Argument.UNDO).orElse(false);
@@ -96,16 +96,12 @@ public final class Attention implements OwnCommands.Handler {
                         fileId)
                 .map(FileState::file);
         if (file.isEmpty()) {
-            return new OwnCommands.Result(
-                    Outcome.REFUSED,
-                    Message.of("reprocess.unknown-file")
+            return Result.refused(Message.of("reprocess.unknown-file")
                             .with("dataset", dataset)
                             .with("fileId", fileId));
         }
         FileStates.list(transaction, file.get());
-        return new OwnCommands.Result(
-                Outcome.DONE,
-                undoes
+        return Result.done(undoes
                         ? Message.of("sender.undismissed")
                                 .with("file", file.get().name())
                         : Message.of("sender.dismissed").with("file", file.get().name()));

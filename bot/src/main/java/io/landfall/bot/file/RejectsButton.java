@@ -1,5 +1,6 @@
 package io.landfall.bot.file;
 
+import io.landfall.contract.layout.CorrectionName;
 import io.landfall.bot.command.ButtonAction;
 import io.landfall.bot.command.ButtonCall;
 import io.landfall.bot.command.CommandCall;
@@ -72,7 +73,7 @@ public final class RejectsButton implements ButtonAction, DeliveryReaction {
         FileRef file = state.get().file();
         CommandCall asked = press.asCommand();
         Content.Table table = new Content.Table(
-                file.dataset() + ".rejects.xlsx",
+                CorrectionName.of(file.dataset(), ".xlsx"),
                 Layout.rejectsWorkbook(file.dataset(), file.fileId()),
                 press.texts().get("table.correct"));
         Request request = FileCommandButton.request(Verb.REJECTS, file)

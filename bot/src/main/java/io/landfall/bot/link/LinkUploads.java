@@ -1,5 +1,6 @@
 package io.landfall.bot.link;
 
+import io.landfall.bot.web.WebCommands;
 import io.javalin.http.HttpStatus;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Database;
@@ -12,7 +13,6 @@ import io.landfall.bot.web.WebFeature;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.util.Objects;
-import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,7 +67,7 @@ public final class LinkUploads implements WebFeature {
         database.inTurn(transaction -> {
             records.done(
                     transaction,
-                    "web-" + UUID.randomUUID(),
+                    WebCommands.newId(),
                     visit.requester(),
                     "send",
                     visit.dataset() + "/" + file.path());

@@ -1,12 +1,12 @@
 package io.landfall.bot.link;
 
 import io.landfall.bot.control.OwnCommands;
+import io.landfall.bot.control.OwnCommands.Result;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
-import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.Senders;
 import java.time.Clock;
@@ -28,25 +28,25 @@ public final class Links implements OwnCommands.Handler {
     record Holder(String dataset, String sender) {}
 
     @Override
-    public OwnCommands.Result execute(Transaction transaction, Request request) {
+    public Result execute(Transaction transaction, Request request) {
         String dataset = request.get(Argument.DATASET);
         String sender = request.get(Argument.SENT_BY);
         if (request.verb() == Verb.UNLINK) {
             return remove(transaction, dataset, sender)
-                    ? done(Message.of("link.revoked").with("sender", sender))
-                    : refused(Message.of("link.none").with("sender", sender));
+                    ? Result.done(Message.of("link.revoked").with("sender", sender))
+                    : Result.refused(Message.of("link.none").with("sender", sender));
         }
         Senders senders = datasets.senders(dataset);
         if (senders.named(sender).isEmpty()) {
-            return refused(senders.unknown(sender));
+            return Result.refused(senders.unknown(sender));
         }
         String hash = request.get(Argument.CODE_HASH);
         if (holder(transaction, hash).isPresent()) {
-            return refused(Message.of("link.in-use"));
+            return Result.refused(Message.of("link.in-use"));
         }
         boolean isRenewed = remove(transaction, dataset, sender);
         transaction.update("insert into sender_link values (?, ?, ?, ?)", hash, dataset, sender, clock.instant());
-        return done(
+        return Result.done(
                 isRenewed
                         ? Message.of("link.renewed").with("sender", sender)
                         : Message.of("link.made").with("sender", sender));
@@ -70,13 +70,5 @@ public final class Links implements OwnCommands.Handler {
                 row -> Transaction.instant(row, "made_at").orElseThrow(),
                 dataset,
                 sender);
-    }
-
-    private static OwnCommands.Result done(Message message) {
-        return new OwnCommands.Result(Outcome.DONE, message);
-    }
-
-    private static OwnCommands.Result refused(Message why) {
-        return new OwnCommands.Result(Outcome.REFUSED, why);
     }
 }

@@ -1,5 +1,8 @@
 package io.landfall.bot.outgoing;
 
+import io.landfall.contract.event.EventType;
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.command.Argument;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.event.StageEvent;
@@ -23,6 +26,12 @@ public final class OutgoingEvents {
         transaction.update(
                 "insert into outgoing_event (event_id, body) values (?, ?)", event.id(), StoredEvent.write(event));
         transaction.afterCommit(changed::raise);
+    }
+
+    /** Publishes a command. Those of one dataset have the same key, and so keep their order. */
+    public void publishCommand(Transaction transaction, String id, EventData.Command command, Instant now) {
+        String key = command.arguments().getOrDefault(Argument.DATASET.key(), command.verb());
+        publish(transaction, new StageEvent(id, key, StageEvent.BOT, now, EventType.COMMAND.sequence(), command));
     }
 
     /** Events that are not published yet, oldest first. */

@@ -1,5 +1,6 @@
 package io.landfall.bot.receipt;
 
+import io.landfall.contract.layout.CorrectionName;
 import io.landfall.bot.contact.Contact;
 import io.landfall.bot.contact.Contacts;
 import io.landfall.bot.database.Database;
@@ -202,7 +203,7 @@ public final class SendReceipts implements EventReaction {
             return false;
         }
         Content.Table table = new Content.Table(
-                contract.dataset() + ".rejects.xlsx",
+                CorrectionName.of(contract.dataset(), ".xlsx"),
                 Layout.rejectsWorkbook(contract.dataset(), pending.fileId()),
                 texts.get("receipt.workbook"));
         String html = ReceiptText.html(file, contact.sender(), receipt, texts);
@@ -240,15 +241,7 @@ public final class SendReceipts implements EventReaction {
                 .with(Argument.FILE_ID, file.fileId())
                 .with(Argument.WORKBOOK, true)
                 .with(Argument.LANGUAGE, texts.language());
-        events.publish(
-                transaction,
-                new StageEvent(
-                        id,
-                        file.dataset(),
-                        StageEvent.BOT,
-                        now,
-                        EventType.COMMAND.sequence(),
-                        new EventData.Command(request.verb().word(), request.arguments(), "receipt")));
+        events.publishCommand(transaction, id, new EventData.Command(request.verb().word(), request.arguments(), "receipt"), now);
         transaction.update(
                 "update receipt set command_id = ?, asked_at = ?, written = null where file_id = ?",
                 id,

@@ -1,5 +1,6 @@
 package io.landfall.bot.report;
 
+import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.person.Persons;
@@ -39,7 +40,7 @@ public final class FormRecipients {
     public Recipients of(Transaction transaction, EventData.ReportReady report) {
         String command = report.commandId().orElse("");
         if (!command.startsWith(FormSchedule.COMMAND_PREFIX)) {
-            return command.startsWith("web-") && !isOfContract(report)
+            return command.startsWith(WebCommands.ID_PREFIX) && !isOfContract(report)
                     ? new Recipients(false, List.of(), List.of())
                     : SUBSCRIBERS;
         }

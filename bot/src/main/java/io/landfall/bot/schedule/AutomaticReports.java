@@ -4,14 +4,11 @@ import io.landfall.bot.database.Transaction;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.OutgoingEvents;
 import io.landfall.bot.report.FormRecipients;
-import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.ReportReady;
-import io.landfall.contract.event.EventType;
-import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.form.saved.FormSchedule;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.layout.FileRef;
@@ -129,14 +126,6 @@ final class AutomaticReports {
     }
 
     private void publish(Transaction transaction, String id, Map<String, String> arguments, Instant now) {
-        events.publish(
-                transaction,
-                new StageEvent(
-                        id,
-                        Argument.DATASET.in(arguments).orElseThrow(),
-                        StageEvent.BOT,
-                        now,
-                        EventType.COMMAND.sequence(),
-                        new Command(VERB, arguments, "schedule")));
+        events.publishCommand(transaction, id, new Command(VERB, arguments, "schedule"), now);
     }
 }

@@ -29,7 +29,6 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -142,7 +141,7 @@ public final class ContactPages implements WebFeature {
             new CommandRecords(clock)
                     .done(
                             transaction,
-                            "web-" + UUID.randomUUID(),
+                            WebCommands.newId(),
                             person.onThePage(),
                             verb,
                             "dataset=" + contact.dataset() + " sender=" + contact.sender());

@@ -28,7 +28,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 
 /** Whether all is well, what was done today, and who asked for what. */
 public final class SystemPage implements WebFeature {
@@ -87,7 +86,7 @@ public final class SystemPage implements WebFeature {
             if (!mails.change(transaction, address, change.equals("add"))) {
                 return false;
             }
-            commands.done(transaction, "web-" + UUID.randomUUID(), person.onThePage(), "mail", change + " " + address);
+            commands.done(transaction, WebCommands.newId(), person.onThePage(), "mail", change + " " + address);
             return true;
         });
         context.status(isDone ? HttpStatus.OK : HttpStatus.BAD_REQUEST)

@@ -1,5 +1,6 @@
 package io.landfall.bot.upload;
 
+import io.landfall.contract.text.NameSpellings;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
@@ -15,7 +16,6 @@ import io.landfall.contract.text.Glob;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.text.Normalizer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -126,7 +126,7 @@ public final class SenderInbox {
                                 .named(sender)
                                 .orElseThrow(() -> new RefusedUploadException(Reason.REVOKED))
                                 .folder() + "/";
-        String name = Normalizer.normalize(given, Normalizer.Form.NFC);
+        String name = NameSpellings.composed(given);
         Stored file = named(contract, folder, name);
         checkRate(dataset, sender);
         for (int number = 2; sameName != SameName.REPLACE && isTaken(dataset, file); number++) {

@@ -18,7 +18,6 @@ import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import java.io.IOException;
 import java.time.Clock;
@@ -38,6 +37,9 @@ import java.util.concurrent.TimeoutException;
  * asks for it again: browsers have too few connections to hold one for each command while the job is away.
  */
 public final class WebCommands implements EventReaction, WebFeature {
+    /** Begins the id of everything that was asked for on a page. */
+    public static final String ID_PREFIX = "web-";
+
     private static final String REQUESTER = "requester";
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(10);
@@ -112,14 +114,16 @@ public final class WebCommands implements EventReaction, WebFeature {
         return new Command(request.verb().word(), request.arguments(), person.onThePage());
     }
 
+    /** The id for a command of a page, or for its record. */
+    public static String newId() {
+        return ID_PREFIX + UUID.randomUUID();
+    }
+
     /** Returns the command's id. */
     private String send(Command command, CompletableFuture<CommandResult> result) {
-        String id = "web-" + UUID.randomUUID();
-        String key = command.arguments().getOrDefault("dataset", command.verb());
-        StageEvent event =
-                new StageEvent(id, key, StageEvent.BOT, clock.instant(), EventType.COMMAND.sequence(), command);
+        String id = newId();
         database.change(transaction -> {
-            events.publish(transaction, event);
+            events.publishCommand(transaction, id, command, clock.instant());
             results.add(id, command, result);
         });
         return id;
@@ -144,7 +148,7 @@ public final class WebCommands implements EventReaction, WebFeature {
     /** Records that a person put a file at a path of the inbox. */
     public void recordSent(Person person, String path) {
         database.change(
-                transaction -> records.done(transaction, "web-" + UUID.randomUUID(), person.onThePage(), "send", path));
+                transaction -> records.done(transaction, newId(), person.onThePage(), "send", path));
     }
 
     /** Who asks for something, if the person may do it; notes it otherwise. */
@@ -158,7 +162,7 @@ public final class WebCommands implements EventReaction, WebFeature {
 
     private ForbiddenResponse refusal(Person person, String what, String reason) {
         database.change(
-                transaction -> records.refuse(transaction, "web-" + UUID.randomUUID(), person.onThePage(), what));
+                transaction -> records.refuse(transaction, newId(), person.onThePage(), what));
         return new ForbiddenResponse(reason);
     }
 
