@@ -56,7 +56,11 @@ class PeopleTest {
     }
 
     private String invitation(String words) throws InterruptedException {
-        Matcher code = CODE.matcher(says(ADMIN, "/invite " + words));
+        return invitation(ADMIN, words);
+    }
+
+    private String invitation(long admin, String words) throws InterruptedException {
+        Matcher code = CODE.matcher(says(admin, "/invite " + words));
         assertThat(code.find()).isTrue();
         return code.group(1);
     }
@@ -117,6 +121,20 @@ class PeopleTest {
         String late = invitation("viewer");
         bot.clock.pass(Duration.ofDays(8));
         assertThat(says(9, "/start " + late)).contains("would like to use Landfall");
+    }
+
+    @Test
+    void endsTheInvitationsOfAnAdminWhoIsLetOut() throws Exception {
+        says(7, "/start " + invitation("admin"));
+        String own = invitation(7, "admin");
+        String other = invitation("viewer");
+        bot.receive(TestUpdates.press(++updates, 1, "person:7:out"));
+
+        says(7, "/start " + own);
+        says(8, "/start " + other);
+
+        assertThat(number("select count(*) from person where user_id = 7")).isZero();
+        assertThat(number("select count(*) from person where user_id = 8")).isEqualTo(1);
     }
 
     @Test

@@ -59,7 +59,7 @@ public final class InviteCommand implements BotCommand {
             return Content.Text.of(
                     text.line().say("for-example").text(" ").code(example()).markup());
         }
-        String code = persons.invite(transaction, role.get(), words.subList(1, words.size()));
+        String code = persons.invite(transaction, role.get(), words.subList(1, words.size()), asked.person());
         records.done(transaction, asked.key(), "telegram:" + asked.person().id(), word(), String.join(" ", words));
         text.say("invite", Persons.INVITED.toDays())
                 .line()

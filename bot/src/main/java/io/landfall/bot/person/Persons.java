@@ -87,6 +87,7 @@ public final class Persons {
     /** Ends what a person has by the present role, such as the links that an admin gave out. */
     private static boolean revoke(Transaction transaction, long id) {
         transaction.update("delete from account_link where made_by = ?", id);
+        transaction.update("delete from invitation where made_by = ?", id);
         transaction.update("delete from subscription where chat_id = ?", id);
         return transaction.update("delete from person where user_id = ?", id) > 0;
     }
@@ -106,16 +107,17 @@ public final class Persons {
     }
 
     /** Makes an invitation. Returns its code, which is not kept. */
-    public String invite(Transaction transaction, Role role, List<String> datasets) {
+    public String invite(Transaction transaction, Role role, List<String> datasets, Person admin) {
         SecretCode code = SecretCode.random();
         transaction.update(
                 "delete from invitation where made_at < ?", clock.instant().minus(INVITED));
         transaction.update(
-                "insert into invitation (code_sha256, role, datasets, made_at) values (?, ?, ?, ?)",
+                "insert into invitation (code_sha256, role, datasets, made_at, made_by) values (?, ?, ?, ?, ?)",
                 code.sha256(),
                 role.name(),
                 String.join(",", datasets),
-                clock.instant());
+                clock.instant(),
+                admin.id());
         return code.text();
     }
 
