@@ -95,7 +95,7 @@ class MailFailuresTest {
 
     /** Queues a mail to each name, and lets five minutes pass; returns how many mails still wait. */
     private static long send(LoneBot lone, String... names) throws InterruptedException {
-        Mails mails = lone.bot.mails();
+        Mails mails = lone.bot.parts.mails;
         Stream.of(names)
                 .forEach(name -> lone.database.change(transaction ->
                         mails.putTo(transaction, name + "@example.org", "Hello", Content.Text.of("hello"))));

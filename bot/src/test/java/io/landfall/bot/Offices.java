@@ -126,9 +126,9 @@ final class Offices implements AutoCloseable {
 
     /** Does the bot's background work once. */
     void look() throws InterruptedException {
-        lone.bot.watchDatasets().look();
-        lone.bot.totals().refresh();
-        lone.bot.watchDatasets().look();
+        lone.bot.parts.watchDatasets.look();
+        lone.bot.parts.totals.refresh();
+        lone.bot.parts.watchDatasets.look();
         pass();
     }
 

@@ -167,7 +167,7 @@ final class PagesInTheBrowserTest {
         pages.put("rows", "/rows/" + weather.dataset() + "/" + weather.fileId() + "/1");
         pages.put("newest", "/files/" + weather.fileId() + "-g2");
         hdfs.write(Layout.sample(new FileRef(weather.dataset(), weather.fileId(), 2, "")), sample);
-        bot.bot.watchDatasets().look();
+        bot.bot.parts.watchDatasets.look();
         showsAQuestion();
         showsCommands();
     }

@@ -51,7 +51,7 @@ class PicturesTest {
                 Optional.empty(),
                 new RowsDatabase(TestDatabase.url(folder), TestDatabase.password()));
         PictureRows.writeRows(bot.database);
-        bot.bot.watchDatasets().look();
+        bot.bot.parts.watchDatasets.look();
         server = bot.bot.pages(0);
         bot.take(Stream.of(PictureRows.RECORDING, PictureRows.SALES, PictureRows.SENSORS)
                 .map(TestEvents::sealed)

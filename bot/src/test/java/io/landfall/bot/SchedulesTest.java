@@ -157,7 +157,7 @@ class SchedulesTest {
 
     /** Everything that the bot publishes comes back to it. */
     private void look() throws Exception {
-        lone.bot.watchDatasets().look();
+        lone.bot.parts.watchDatasets.look();
         List<StageEvent> now = new ArrayList<>();
         lone.bot.publishEvents(now::add).publishWaiting();
         published.addAll(now);

@@ -225,7 +225,7 @@ class SenderLinkTest {
                 for (Map.Entry<String, FileRef> file : files.entrySet()) {
                     String page = link + "?file=" + file.getValue().fileId();
                     get(page);
-                    offices.lone.bot.fileTotals().refresh();
+                    offices.lone.bot.parts.fileTotals.refresh();
                     browser.driver().get(offices.address(page));
                     browser.await("html[lang=" + language + "] .outcome");
                     browser.all("#other-ways summary").forEach(WebElement::click);

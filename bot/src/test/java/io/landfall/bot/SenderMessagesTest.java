@@ -90,12 +90,12 @@ class SenderMessagesTest {
     /** Does the background work, and returns the new mails as text. */
     private List<String> mails() throws Exception {
         Bot bot = offices.lone.bot;
-        bot.sendReceipts().sendDue();
+        bot.parts.sendReceipts.sendDue();
         offices.look();
-        bot.fileTotals().refresh();
-        bot.sendReceipts().sendDue();
-        bot.reminders().sendDue();
-        Eventually.holds(() -> !bot.mails().sendNext().isZero());
+        bot.parts.fileTotals.refresh();
+        bot.parts.sendReceipts.sendDue();
+        bot.parts.reminders.sendDue();
+        Eventually.holds(() -> !bot.parts.mails.sendNext().isZero());
         List<String> mails = new ArrayList<>();
         for (MimeMessage mail : smtp.getReceivedMessages()) {
             Multipart parts = (Multipart) mail.getContent();

@@ -111,7 +111,7 @@ class WebPagesTest {
                                 new TableSample.Column("code", 0, 1, "", "")),
                         List.of(List.of("3.5", "2026-02-01", "1.10")),
                         1));
-        bot.bot.watchDatasets().look();
+        bot.bot.parts.watchDatasets.look();
         bot.take(TestEvents.wholeWay(file));
 
         assertThat(get("/files/" + file.key()).body()).contains(">Осадки &lt;мм&gt;<");
@@ -389,13 +389,13 @@ class WebPagesTest {
         String changes = get("/changes").body();
 
         Files.delete(file);
-        bot.bot.waitingFiles().check();
+        bot.bot.parts.waitingFiles.check();
         assertThat(get("/changes").body()).isNotEqualTo(changes);
         assertThat(get("/datasets").body()).doesNotContain("/datasets/lakes");
     }
 
     private String checkedList() throws Exception {
-        bot.bot.waitingFiles().check();
+        bot.bot.parts.waitingFiles.check();
         return get("/").body();
     }
 

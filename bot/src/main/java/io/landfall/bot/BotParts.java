@@ -1,0 +1,129 @@
+package io.landfall.bot;
+
+import io.landfall.bot.account.WebAccounts;
+import io.landfall.bot.control.PausedDatasets;
+import io.landfall.bot.control.PendingCommands;
+import io.landfall.bot.database.Database;
+import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.event.LastSeen;
+import io.landfall.bot.file.Digests;
+import io.landfall.bot.file.FileNotifier;
+import io.landfall.bot.file.FileStates;
+import io.landfall.bot.file.OpenQuestions;
+import io.landfall.bot.file.RejectsButton;
+import io.landfall.bot.file.WaitingFiles;
+import io.landfall.bot.mail.MailFailures;
+import io.landfall.bot.mail.Mails;
+import io.landfall.bot.outgoing.Chats;
+import io.landfall.bot.outgoing.OutgoingEvents;
+import io.landfall.bot.outgoing.OutgoingMessages;
+import io.landfall.bot.person.CommandRecords;
+import io.landfall.bot.person.Persons;
+import io.landfall.bot.receipt.ReceiptWriter;
+import io.landfall.bot.receipt.Reminders;
+import io.landfall.bot.receipt.SendReceipts;
+import io.landfall.bot.receipt.SenderMessages;
+import io.landfall.bot.report.OutboxDocuments;
+import io.landfall.bot.report.ReportDeliveries;
+import io.landfall.bot.report.Reports;
+import io.landfall.bot.schedule.WatchDatasets;
+import io.landfall.bot.totals.KeptFileTotals;
+import io.landfall.bot.totals.KeptTotals;
+import io.landfall.bot.upload.InboxFolder;
+import io.landfall.bot.upload.SenderInbox;
+import io.landfall.bot.upload.SentFiles;
+import io.landfall.bot.web.PageChanges;
+import io.landfall.bot.web.WebCommands;
+import io.landfall.bot.worker.Signal;
+import io.landfall.contract.hdfs.WebHdfsFiles;
+import java.time.Clock;
+
+/** The stores, queues and routines that the chat, the pages and the workers share. There is one of each. */
+final class BotParts {
+    final Database database;
+    final FileStates files = new FileStates();
+    final Clock clock;
+    final Signal toAnswer = new Signal();
+    final Signal toSend = new Signal();
+    final Signal toPublish = new Signal();
+    final OutgoingMessages messages;
+    final OutgoingEvents events = new OutgoingEvents(toPublish);
+    final Chats chats;
+    final ReportDeliveries deliveries;
+    final SentFiles sentFiles;
+    final RejectsButton rejectsButton;
+    final Digests digests;
+    final WaitingFiles waitingFiles;
+    final Mails mails;
+    final BotSettings settings;
+    final Datasets datasets;
+    final LastSeen lastSeen;
+    final Persons persons;
+    final CommandRecords records;
+    final PendingCommands pending;
+    final OpenQuestions questions;
+    final PausedDatasets paused;
+    final Reports reports;
+    final WebAccounts accounts;
+    final InboxFolder inbox;
+    final SenderInbox senderInbox;
+    final PageChanges changes;
+    final WebCommands webCommands;
+    final WebHdfsFiles hdfs;
+    final FileNotifier fileNotifier;
+    final WatchDatasets watchDatasets;
+    final KeptTotals totals;
+    final KeptFileTotals fileTotals;
+    final ReceiptWriter receipts;
+    final SendReceipts sendReceipts;
+    final Reminders reminders;
+
+    /** The name in Telegram; empty until the bot is connected. */
+    volatile String userName = "";
+
+    BotParts(Database database, BotSettings settings, Clock clock) {
+        this.database = database;
+        this.clock = clock;
+        this.settings = settings;
+        this.messages = new OutgoingMessages(settings.language(), clock, toSend);
+        this.chats = new Chats(settings.chats(), clock);
+        this.datasets = new Datasets(database);
+        this.deliveries = new ReportDeliveries(messages, events, datasets, clock);
+        this.hdfs = WebHdfsFiles.at(settings.webHdfs(), settings.hdfs());
+        this.mails = new Mails(
+                database,
+                settings.mail(),
+                new OutboxDocuments(settings.outbox()),
+                hdfs,
+                new MailFailures(chats, messages),
+                clock);
+        this.lastSeen = new LastSeen();
+        this.persons = new Persons(settings.allowed(), clock);
+        this.records = new CommandRecords(clock);
+        this.pending = new PendingCommands(messages, events, records, clock);
+        this.digests = new Digests(database, files, datasets, chats, messages);
+        this.questions = new OpenQuestions(datasets, chats, messages);
+        this.paused = new PausedDatasets();
+        this.reports = new Reports();
+
+        this.accounts = new WebAccounts(database, persons, settings.web(), clock);
+        this.rejectsButton = new RejectsButton(files, pending, messages);
+        this.inbox = new InboxFolder(settings.inbox(), settings.sentinel());
+        this.senderInbox = new SenderInbox(database, inbox, clock);
+        this.sentFiles = new SentFiles(database, datasets, messages, records, inbox, senderInbox);
+
+        this.changes = new PageChanges(clock);
+        this.webCommands = new WebCommands(database, events, records, clock);
+        this.totals = new KeptTotals(database, settings.rows(), changes::touch, clock);
+        this.fileTotals = new KeptFileTotals(settings.rows(), clock);
+        this.receipts = new ReceiptWriter(datasets, fileTotals);
+        SenderMessages toSenders = new SenderMessages(mails, messages);
+        this.sendReceipts = new SendReceipts(database, datasets, receipts, toSenders, events, clock);
+        this.reminders = new Reminders(database, datasets, totals, toSenders, clock);
+        this.watchDatasets = new WatchDatasets(database, datasets, hdfs, totals, changes::touch, events, files, clock);
+
+        this.fileNotifier =
+                new FileNotifier(files, digests, questions, datasets, chats, messages, settings.eraseAfter());
+        this.waitingFiles = new WaitingFiles(database, files, inbox, fileNotifier, changes, datasets);
+    }
+}

@@ -1,0 +1,111 @@
+package io.landfall.bot;
+
+import io.landfall.bot.command.BotCommand;
+import io.landfall.bot.command.ButtonAction;
+import io.landfall.bot.command.Commands;
+import io.landfall.bot.command.HelpCommand;
+import io.landfall.bot.command.StartCommand;
+import io.landfall.bot.control.AcceptButton;
+import io.landfall.bot.control.VerbCommand;
+import io.landfall.bot.deployment.BotDeploymentsCommand;
+import io.landfall.bot.deployment.Deployments;
+import io.landfall.bot.file.AnswerButton;
+import io.landfall.bot.file.DetailsButton;
+import io.landfall.bot.file.FileCommandButton;
+import io.landfall.bot.file.FileReportButton;
+import io.landfall.bot.file.FilesCommand;
+import io.landfall.bot.file.QuestionsCommand;
+import io.landfall.bot.file.UnusualButtons;
+import io.landfall.bot.mount.Mounts;
+import io.landfall.bot.people.InviteCommand;
+import io.landfall.bot.people.PeopleCommand;
+import io.landfall.bot.people.PersonButton;
+import io.landfall.bot.report.ReportCommand;
+import io.landfall.bot.service.Services;
+import io.landfall.bot.status.BotStatusCommand;
+import io.landfall.bot.subscription.LanguageCommand;
+import io.landfall.bot.subscription.MessagesCommand;
+import io.landfall.bot.text.Texts;
+import io.landfall.contract.command.Role;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The list of the chat's commands and buttons. */
+final class ChatFeatures {
+    private final BotParts parts;
+    private final List<BotCommand> commands;
+
+    ChatFeatures(BotParts parts) {
+        this.parts = parts;
+        this.commands = chatCommands();
+    }
+
+    /** Passes each text, file and pressed button to its feature. */
+    Commands handler() {
+        return new Commands(commands, buttons(), parts.sentFiles, parts.messages, parts.records, () -> parts.userName);
+    }
+
+    /** Commands with what they do, for the menu of people with a role. */
+    Map<String, String> menu(Role role, Texts texts) {
+        Map<String, String> menu = new LinkedHashMap<>();
+        commands.stream()
+                .filter(command -> command.role().compareTo(role) <= 0)
+                .forEach(command -> menu.put(command.word(), command.purpose(texts)));
+        return menu;
+    }
+
+    private List<BotCommand> chatCommands() {
+        List<BotCommand> explained = new ArrayList<>(List.of(
+                new StartCommand(parts.datasets, parts.chats),
+                new BotStatusCommand(parts.files, new Mounts(), new Services(), parts.paused, parts.lastSeen, parts.clock),
+                new FilesCommand(parts.files, parts.datasets, parts.messages),
+                new QuestionsCommand(parts.files, parts.questions, parts.messages),
+                new ReportCommand(parts.datasets, parts.messages, parts.pending, parts.clock),
+                new MessagesCommand(parts.datasets, parts.chats, parts.messages),
+                new LanguageCommand(parts.messages)));
+
+        explained.addAll(operatingCommands());
+        explained.add(parts.accounts.chatCommand(parts.settings.here()));
+        return withHelp(explained);
+    }
+
+    private List<BotCommand> operatingCommands() {
+        List<BotCommand> operating = new ArrayList<>(VerbCommand.all(parts.datasets, parts.pending));
+        operating.add(new BotDeploymentsCommand(new Deployments()));
+        operating.add(new InviteCommand(parts.persons, parts.records, () -> parts.userName));
+        operating.add(new PeopleCommand(parts.persons));
+        return operating;
+    }
+
+    private static List<BotCommand> withHelp(List<BotCommand> explained) {
+        List<BotCommand> all = new ArrayList<>(explained);
+        all.add(1, new HelpCommand(explained));
+        return all;
+    }
+
+    private List<ButtonAction> buttons() {
+        List<ButtonAction> buttons = new ArrayList<>(List.of(
+                parts.sentFiles,
+                parts.rejectsButton,
+                new DetailsButton(parts.files, parts.datasets, parts.messages),
+                new FileReportButton(parts.files, parts.reports, parts.deliveries),
+                FileCommandButton.again(parts.files, parts.pending, parts.messages),
+                FileCommandButton.include(parts.files, parts.pending, parts.messages),
+                FileCommandButton.confirm(parts.files, parts.pending, parts.messages),
+                new UnusualButtons(parts.files, parts.pending, parts.messages),
+                new AnswerButton(parts.files, parts.pending, parts.messages),
+                new AcceptButton(parts.pending, parts.messages),
+                new PersonButton(parts.persons, parts.records, parts.messages)));
+        buttons.addAll(withButtons(commands));
+        return buttons;
+    }
+
+    private static List<ButtonAction> withButtons(List<BotCommand> commands) {
+        return commands.stream()
+                .filter(ButtonAction.class::isInstance)
+                .map(ButtonAction.class::cast)
+                .toList();
+    }
+}

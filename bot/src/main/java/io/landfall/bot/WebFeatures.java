@@ -1,0 +1,77 @@
+package io.landfall.bot;
+
+import io.javalin.router.JavalinDefaultRoutingApi;
+import io.landfall.bot.contracts.DatasetPages;
+import io.landfall.bot.contracts.MessagePages;
+import io.landfall.bot.file.Attention;
+import io.landfall.bot.file.FilePages;
+import io.landfall.bot.form.BuilderPages;
+import io.landfall.bot.form.FormPages;
+import io.landfall.bot.link.LinkActions;
+import io.landfall.bot.link.LinkButtons;
+import io.landfall.bot.link.LinkGate;
+import io.landfall.bot.link.LinkPage;
+import io.landfall.bot.link.LinkUploads;
+import io.landfall.bot.overview.OverviewPages;
+import io.landfall.bot.picture.PicturePages;
+import io.landfall.bot.report.OutboxDocuments;
+import io.landfall.bot.report.ReportPages;
+import io.landfall.bot.rows.RejectPages;
+import io.landfall.bot.rows.SamplePages;
+import io.landfall.bot.sender.ContactPages;
+import io.landfall.bot.sender.DeliveryPage;
+import io.landfall.bot.status.SystemPage;
+import io.landfall.bot.table.TablePages;
+import io.landfall.bot.upload.Uploads;
+import io.landfall.bot.web.Pages;
+import io.landfall.bot.web.WebFeature;
+import io.landfall.contract.form.saved.FormStore;
+import java.util.List;
+
+/** The list of the web pages. */
+final class WebFeatures {
+    private final BotParts parts;
+
+    WebFeatures(BotParts parts) {
+        this.parts = parts;
+    }
+
+    List<WebFeature> all() {
+        FormStore forms = new FormStore(parts.hdfs);
+        return List.of(
+                parts.accounts.pages(parts.webCommands, parts.datasets, parts.messages),
+                parts.changes,
+                parts.webCommands,
+                Pages.language(),
+                new FilePages(parts.database, parts.files, parts.questions, parts.datasets, parts.reports, parts.webCommands, parts.settings.eraseAfter()),
+                new SamplePages(parts.webCommands, parts.hdfs, parts.datasets),
+                new RejectPages(parts.database, parts.webCommands, parts.hdfs),
+                this::addLinks,
+                new Uploads(
+                        parts.inbox,
+                        parts.webCommands,
+                        parts.datasets,
+                        key -> parts.database.inTransaction(transaction -> parts.files.named(transaction, key))),
+                new OverviewPages(parts.database, parts.datasets, parts.totals, new Attention(parts.datasets), parts.clock),
+                new DeliveryPage(parts.database, parts.datasets, parts.totals, parts.clock),
+                new ContactPages(parts.database, parts.datasets, parts.webCommands, parts.messages, parts.mails.areOn(), () -> parts.userName, parts.clock),
+                new DatasetPages(parts.database, parts.datasets, parts.paused, parts.hdfs, parts.webCommands),
+                new MessagePages(parts.hdfs, parts.settings.kafka(), parts.webCommands),
+                new PicturePages(parts.settings.rows(), parts.datasets),
+                new FormPages(parts.datasets, forms, parts.hdfs, parts.webCommands, parts.clock),
+                new BuilderPages(
+                        parts.datasets, forms, parts.database, parts.persons, parts.settings.rows(), parts.webCommands, parts.mails.areOn(), parts.clock),
+                new TablePages(parts.settings.rows()),
+                new ReportPages(parts.database, parts.reports, parts.datasets, new OutboxDocuments(parts.settings.outbox()), parts.webCommands),
+                new SystemPage(parts.database, parts.clock, parts.settings.tools(), parts.settings.web(), parts.messages, parts.mails, parts.webCommands));
+    }
+
+    private void addLinks(JavalinDefaultRoutingApi routes) {
+        LinkGate gate = new LinkGate(parts.database, parts.datasets);
+        RejectPages rejects = new RejectPages(parts.database, parts.webCommands, parts.hdfs);
+        new LinkButtons(parts.database, parts.webCommands, parts.settings.webAddress()).addTo(routes);
+        new LinkPage(gate, parts.database, parts.senderInbox, parts.totals, parts.receipts, rejects, parts.clock).addTo(routes);
+        new LinkUploads(gate, parts.database, parts.senderInbox, parts.records).addTo(routes);
+        new LinkActions(gate, parts.database, parts.webCommands, rejects, parts.clock).addTo(routes);
+    }
+}
