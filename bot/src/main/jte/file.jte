@@ -1,12 +1,12 @@
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.file.ShownQuestion
-@import io.landfall.bot.file.FileOptions
+@import io.landfall.bot.file.page.FileOptions
 @import io.landfall.bot.file.FileView
 @import io.landfall.bot.text.Texts
 @import io.landfall.bot.report.Reports
 @import io.landfall.bot.report.Standing
 @import io.landfall.contract.event.EventData.Document
-@import io.landfall.bot.file.FileCommandButton
+@import io.landfall.bot.file.chat.FileCommandButton
 @import io.landfall.contract.ledger.RejectedLine
 @import java.util.List
 @import java.util.Optional

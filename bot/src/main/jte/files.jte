@@ -1,7 +1,7 @@
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.dataset.Datasets
 @import io.landfall.bot.file.FileGroup
-@import io.landfall.bot.file.FileList
+@import io.landfall.bot.file.page.FileList
 @import io.landfall.bot.file.FileView
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.event.EventData.Dataset

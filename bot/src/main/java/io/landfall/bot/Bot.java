@@ -1,6 +1,5 @@
 package io.landfall.bot;
 
-import io.landfall.bot.command.Commands;
 import io.landfall.bot.control.CommandResultNotifier;
 import io.landfall.bot.control.OwnCommands;
 import io.landfall.bot.database.Database;
@@ -10,7 +9,7 @@ import io.landfall.bot.event.EventReaction;
 import io.landfall.bot.event.TakeEvents;
 import io.landfall.bot.file.Attention;
 import io.landfall.bot.file.ExpiredRows;
-import io.landfall.bot.file.ReportNotifier;
+import io.landfall.bot.file.chat.ReportNotifier;
 import io.landfall.bot.incoming.AnswerUpdates;
 import io.landfall.bot.incoming.StoreUpdates;
 import io.landfall.bot.link.Links;
@@ -63,7 +62,15 @@ final class Bot implements AutoCloseable {
         this.chat = new ChatFeatures(parts);
         this.pages = new WebFeatures(parts).all();
         this.takeEvents = new TakeEvents(database, parts.lastSeen, reactions(), clock);
-        this.answerUpdates = new AnswerUpdates(database, parts.persons, parts.datasets, parts.records, chat.handler(), parts.messages, parts.chats, clock);
+        this.answerUpdates = new AnswerUpdates(
+                database,
+                parts.persons,
+                parts.datasets,
+                parts.records,
+                chat.handler(),
+                parts.messages,
+                parts.chats,
+                clock);
     }
 
     private List<EventReaction> reactions() {
@@ -77,7 +84,13 @@ final class Bot implements AutoCloseable {
                 new ServiceNotifier(new Services(), parts.mails, parts.chats, parts.messages),
                 new DeploymentNotifier(new Deployments(), parts.chats, parts.messages),
                 new ReportNotifier(
-                        parts.deliveries, new FormRecipients(parts.persons, parts.datasets), parts.pending, parts.digests, parts.mails, parts.chats, parts.messages),
+                        parts.deliveries,
+                        new FormRecipients(parts.persons, parts.datasets),
+                        parts.pending,
+                        parts.digests,
+                        parts.mails,
+                        parts.chats,
+                        parts.messages),
                 new CommandResultNotifier(parts.pending, parts.paused),
                 new OwnCommands(
                         Map.of(
@@ -110,12 +123,18 @@ final class Bot implements AutoCloseable {
 
     /** Finds the reports whose documents have left the outbox. */
     GoneDocuments goneDocuments() {
-        return new GoneDocuments(parts.database, parts.reports, new OutboxDocuments(parts.settings.outbox()), parts.changes);
+        return new GoneDocuments(
+                parts.database, parts.reports, new OutboxDocuments(parts.settings.outbox()), parts.changes);
     }
 
     ReadReports readReports() {
         return new ReadReports(
-                parts.database, parts.reports, new OutboxDocuments(parts.settings.outbox()), parts.settings.eraseAfter(), parts.changes, parts.clock);
+                parts.database,
+                parts.reports,
+                new OutboxDocuments(parts.settings.outbox()),
+                parts.settings.eraseAfter(),
+                parts.changes,
+                parts.clock);
     }
 
     FileDays fileDays() {

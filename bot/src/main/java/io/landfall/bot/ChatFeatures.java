@@ -9,13 +9,13 @@ import io.landfall.bot.control.AcceptButton;
 import io.landfall.bot.control.VerbCommand;
 import io.landfall.bot.deployment.BotDeploymentsCommand;
 import io.landfall.bot.deployment.Deployments;
-import io.landfall.bot.file.AnswerButton;
-import io.landfall.bot.file.DetailsButton;
-import io.landfall.bot.file.FileCommandButton;
-import io.landfall.bot.file.FileReportButton;
-import io.landfall.bot.file.FilesCommand;
-import io.landfall.bot.file.QuestionsCommand;
-import io.landfall.bot.file.UnusualButtons;
+import io.landfall.bot.file.chat.AnswerButton;
+import io.landfall.bot.file.chat.DetailsButton;
+import io.landfall.bot.file.chat.FileCommandButton;
+import io.landfall.bot.file.chat.FileReportButton;
+import io.landfall.bot.file.chat.FilesCommand;
+import io.landfall.bot.file.chat.QuestionsCommand;
+import io.landfall.bot.file.chat.UnusualButtons;
 import io.landfall.bot.mount.Mounts;
 import io.landfall.bot.people.InviteCommand;
 import io.landfall.bot.people.PeopleCommand;
@@ -59,7 +59,8 @@ final class ChatFeatures {
     private List<BotCommand> chatCommands() {
         List<BotCommand> explained = new ArrayList<>(List.of(
                 new StartCommand(parts.datasets, parts.chats),
-                new BotStatusCommand(parts.files, new Mounts(), new Services(), parts.paused, parts.lastSeen, parts.clock),
+                new BotStatusCommand(
+                        parts.files, new Mounts(), new Services(), parts.paused, parts.lastSeen, parts.clock),
                 new FilesCommand(parts.files, parts.datasets, parts.messages),
                 new QuestionsCommand(parts.files, parts.questions, parts.messages),
                 new ReportCommand(parts.datasets, parts.messages, parts.pending, parts.clock),

@@ -4,7 +4,7 @@ import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.contracts.DatasetPages;
 import io.landfall.bot.contracts.MessagePages;
 import io.landfall.bot.file.Attention;
-import io.landfall.bot.file.FilePages;
+import io.landfall.bot.file.page.FilePages;
 import io.landfall.bot.form.BuilderPages;
 import io.landfall.bot.form.FormPages;
 import io.landfall.bot.link.LinkActions;
@@ -43,7 +43,14 @@ final class WebFeatures {
                 parts.changes,
                 parts.webCommands,
                 Pages.language(),
-                new FilePages(parts.database, parts.files, parts.questions, parts.datasets, parts.reports, parts.webCommands, parts.settings.eraseAfter()),
+                new FilePages(
+                        parts.database,
+                        parts.files,
+                        parts.questions,
+                        parts.datasets,
+                        parts.reports,
+                        parts.webCommands,
+                        parts.settings.eraseAfter()),
                 new SamplePages(parts.webCommands, parts.hdfs, parts.datasets),
                 new RejectPages(parts.database, parts.webCommands, parts.hdfs),
                 this::addLinks,
@@ -52,25 +59,53 @@ final class WebFeatures {
                         parts.webCommands,
                         parts.datasets,
                         key -> parts.database.inTransaction(transaction -> parts.files.named(transaction, key))),
-                new OverviewPages(parts.database, parts.datasets, parts.totals, new Attention(parts.datasets), parts.clock),
+                new OverviewPages(
+                        parts.database, parts.datasets, parts.totals, new Attention(parts.datasets), parts.clock),
                 new DeliveryPage(parts.database, parts.datasets, parts.totals, parts.clock),
-                new ContactPages(parts.database, parts.datasets, parts.webCommands, parts.messages, parts.mails.areOn(), () -> parts.userName, parts.clock),
+                new ContactPages(
+                        parts.database,
+                        parts.datasets,
+                        parts.webCommands,
+                        parts.messages,
+                        parts.mails.areOn(),
+                        () -> parts.userName,
+                        parts.clock),
                 new DatasetPages(parts.database, parts.datasets, parts.paused, parts.hdfs, parts.webCommands),
                 new MessagePages(parts.hdfs, parts.settings.kafka(), parts.webCommands),
                 new PicturePages(parts.settings.rows(), parts.datasets),
                 new FormPages(parts.datasets, forms, parts.hdfs, parts.webCommands, parts.clock),
                 new BuilderPages(
-                        parts.datasets, forms, parts.database, parts.persons, parts.settings.rows(), parts.webCommands, parts.mails.areOn(), parts.clock),
+                        parts.datasets,
+                        forms,
+                        parts.database,
+                        parts.persons,
+                        parts.settings.rows(),
+                        parts.webCommands,
+                        parts.mails.areOn(),
+                        parts.clock),
                 new TablePages(parts.settings.rows()),
-                new ReportPages(parts.database, parts.reports, parts.datasets, new OutboxDocuments(parts.settings.outbox()), parts.webCommands),
-                new SystemPage(parts.database, parts.clock, parts.settings.tools(), parts.settings.web(), parts.messages, parts.mails, parts.webCommands));
+                new ReportPages(
+                        parts.database,
+                        parts.reports,
+                        parts.datasets,
+                        new OutboxDocuments(parts.settings.outbox()),
+                        parts.webCommands),
+                new SystemPage(
+                        parts.database,
+                        parts.clock,
+                        parts.settings.tools(),
+                        parts.settings.web(),
+                        parts.messages,
+                        parts.mails,
+                        parts.webCommands));
     }
 
     private void addLinks(JavalinDefaultRoutingApi routes) {
         LinkGate gate = new LinkGate(parts.database, parts.datasets);
         RejectPages rejects = new RejectPages(parts.database, parts.webCommands, parts.hdfs);
         new LinkButtons(parts.database, parts.webCommands, parts.settings.webAddress()).addTo(routes);
-        new LinkPage(gate, parts.database, parts.senderInbox, parts.totals, parts.receipts, rejects, parts.clock).addTo(routes);
+        new LinkPage(gate, parts.database, parts.senderInbox, parts.totals, parts.receipts, rejects, parts.clock)
+                .addTo(routes);
         new LinkUploads(gate, parts.database, parts.senderInbox, parts.records).addTo(routes);
         new LinkActions(gate, parts.database, parts.webCommands, rejects, parts.clock).addTo(routes);
     }

@@ -1,6 +1,5 @@
 package io.landfall.bot.account;
 
-import io.landfall.contract.layout.FileRef;
 import io.javalin.http.BadRequestResponse;
 import io.javalin.http.Context;
 import io.javalin.router.JavalinDefaultRoutingApi;
@@ -12,6 +11,7 @@ import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.command.Role;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.text.SecretCode;
 import java.util.List;
 import java.util.Map;

@@ -83,10 +83,7 @@ final class EditorPages implements WebFeature {
                     .orElseThrow(() ->
                             new InvalidEditException(Message.of("edit.conflict").with("attribute", target(context))))
                     .edits(column -> Objects.requireNonNullElse(context.formParam("column." + column), ""));
-            commands.answer(
-                    context,
-                    request(Verb.JOIN, context)
-                            .with(Argument.CHANGES, Json.text(edits)));
+            commands.answer(context, request(Verb.JOIN, context).with(Argument.CHANGES, Json.text(edits)));
         } catch (InvalidEditException e) {
             context.status(HttpStatus.CONFLICT).result(Pages.texts(context).said(e.coded()));
         }

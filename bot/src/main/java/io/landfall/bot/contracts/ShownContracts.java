@@ -1,9 +1,9 @@
 package io.landfall.bot.contracts;
 
-import io.landfall.contract.layout.FileRef;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.store.ContractStore;

@@ -1,12 +1,12 @@
 package io.landfall.bot.control;
 
-import io.landfall.contract.layout.FileRef;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.event.EventReaction;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.layout.FileRef;
 
 /** Brings the answers to commands to the chats that gave them, and remembers which datasets are paused. */
 public final class CommandResultNotifier implements EventReaction {

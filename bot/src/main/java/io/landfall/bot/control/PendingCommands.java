@@ -47,8 +47,12 @@ public final class PendingCommands {
             return Content.Text.of(asked.texts().get("not-permitted.dataset"));
         }
         String commandId = "telegram-" + asked.key();
-        events.publishCommand(transaction, commandId, new EventData.Command(
-                                verb, arguments, "telegram:" + asked.person().id()), clock.instant());
+        events.publishCommand(
+                transaction,
+                commandId,
+                new EventData.Command(
+                        verb, arguments, "telegram:" + asked.person().id()),
+                clock.instant());
         if (find(transaction, commandId).isEmpty()) {
             transaction.update(
                     "insert into chat_command (command_id, chat_id, message_key, body) values (?, ?, ?, ?)",

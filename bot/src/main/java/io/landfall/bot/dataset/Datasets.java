@@ -28,9 +28,7 @@ public final class Datasets implements EventReaction {
     /** Reads what was known before. */
     public Datasets(Database database) {
         this.known = database.inTransaction(transaction -> transaction
-                .first(
-                        "select body from known_datasets",
-                        row -> Json.read(row.getString("body"), Known.class))
+                .first("select body from known_datasets", row -> Json.read(row.getString("body"), Known.class))
                 .orElse(new Known(Instant.EPOCH, List.of())));
     }
 
@@ -42,9 +40,7 @@ public final class Datasets implements EventReaction {
         if (event.data() instanceof DatasetsChanged changed && !event.time().isBefore(known.since())) {
             Known now = new Known(event.time(), changed.datasets());
             transaction.update("delete from known_datasets");
-            transaction.update(
-                    "insert into known_datasets (body) values (?)",
-                    Json.text(now));
+            transaction.update("insert into known_datasets (body) values (?)", Json.text(now));
             known = now;
             changes.raise();
         }

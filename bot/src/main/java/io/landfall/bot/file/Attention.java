@@ -46,7 +46,7 @@ public final class Attention implements OwnCommands.Handler {
     }
 
     /** How many stored files of a dataset look unusual. */
-    static long unusual(Transaction transaction, String dataset) {
+    public static long unusual(Transaction transaction, String dataset) {
         return transaction
                 .first(
                         "select count(*) from landed_file where dataset = ? and unusual and in_stored",
@@ -56,7 +56,7 @@ public final class Attention implements OwnCommands.Handler {
     }
 
     /** How many files that a person sees wait for an answer and were not dismissed. */
-    static long asking(Transaction transaction, Person person) {
+    public static long asking(Transaction transaction, Person person) {
         return transaction
                 .first(
                         "select count(*) from landed_file where stage = 'ASKING' and dismissed_in is distinct from stage and (? or dataset = any(?))",
@@ -71,7 +71,7 @@ public final class Attention implements OwnCommands.Handler {
     }
 
     /** For those of some files that need attention or were dismissed, whether they were dismissed; by their keys. */
-    static Map<String, Boolean> dismissals(Transaction transaction, List<FileRef> files) {
+    public static Map<String, Boolean> dismissals(Transaction transaction, List<FileRef> files) {
         Object keys = files.stream().map(FileRef::key).toArray(String[]::new);
         return transaction
                 .query(
@@ -97,11 +97,12 @@ public final class Attention implements OwnCommands.Handler {
                 .map(FileState::file);
         if (file.isEmpty()) {
             return Result.refused(Message.of("reprocess.unknown-file")
-                            .with("dataset", dataset)
-                            .with("fileId", fileId));
+                    .with("dataset", dataset)
+                    .with("fileId", fileId));
         }
         FileStates.list(transaction, file.get());
-        return Result.done(undoes
+        return Result.done(
+                undoes
                         ? Message.of("sender.undismissed")
                                 .with("file", file.get().name())
                         : Message.of("sender.dismissed").with("file", file.get().name()));

@@ -3,7 +3,7 @@ package io.landfall.bot.file;
 import io.landfall.contract.event.EventType;
 
 /** The stages that people see, in their order. */
-enum FileStage {
+public enum FileStage {
     ARRIVED(EventType.FILE_ARRIVED),
     LANDED(EventType.FILE_LANDED),
     VALIDATED(EventType.FILE_VALIDATED),
@@ -17,17 +17,17 @@ enum FileStage {
     }
 
     /** The event that ends the stage. */
-    EventType reachedBy() {
+    public EventType reachedBy() {
         return reachedBy;
     }
 
     /** Key of the text for what happens during the stage. */
-    String doing() {
+    public String doing() {
         return "doing." + name();
     }
 
     /** Key of the text for what has happened after it. */
-    String done() {
+    public String done() {
         return "stage." + name();
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.bot.file;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
@@ -28,7 +29,8 @@ import java.util.Optional;
  * @param waiting what it waited for last
  * @param wentOnAs the generation that it got in the end, if another was expected while it waited
  */
-record FileState(
+@JsonAutoDetect(isGetterVisibility = JsonAutoDetect.Visibility.NONE) // only the components are stored
+public record FileState(
         FileRef file,
         Map<EventType, Instant> times,
         Optional<Waiting> waiting,
@@ -76,7 +78,7 @@ record FileState(
     private static final Comparator<Waiting> LATEST = Comparator.comparing(Waiting::since)
             .thenComparing(seen -> seen.reason().english());
 
-    FileState {
+    public FileState {
         times = Map.copyOf(times);
     }
 
@@ -87,7 +89,7 @@ record FileState(
      * @param reason what is missing
      * @param end why it no longer waits, if there is no event for that
      */
-    record Waiting(Instant since, Message reason, Optional<WaitEnd> end) {}
+    public record Waiting(Instant since, Message reason, Optional<WaitEnd> end) {}
 
     /**
      * What became of the file's report.
@@ -95,14 +97,14 @@ record FileState(
      * @param made whether it is there
      * @param message its title, or why there is none
      */
-    record ReportNews(boolean made, Message message) {
-        ReportNews { // a title is a user's text, also where 1.0 stored it
+    public record ReportNews(boolean made, Message message) {
+        public ReportNews { // a title is a user's text, also where 1.0 stored it
             message = made ? Message.text(message.english()) : message;
         }
     }
 
     /** Nothing is known yet. */
-    static FileState of(FileRef file) {
+    public static FileState of(FileRef file) {
         return new FileState(
                 file,
                 Map.of(),
@@ -122,7 +124,7 @@ record FileState(
     }
 
     /** The file that an event is about, if it is about one. */
-    static Optional<FileRef> subject(EventData data) {
+    public static Optional<FileRef> subject(EventData data) {
         if (data instanceof EventData.FileArrived event) {
             return Optional.of(event.file());
         } else if (data instanceof EventData.FileLanded event) {
@@ -152,7 +154,7 @@ record FileState(
     }
 
     /** The state after an event. */
-    FileState apply(StageEvent event) {
+    public FileState apply(StageEvent event) {
         EventData data = event.data();
         if (isErased()) {
             return this;
@@ -192,7 +194,7 @@ record FileState(
      * The state when another generation of the file is known: a file that waited and was taken as that one afterwards
      * went on as that one; a newer generation may withdraw this one.
      */
-    FileState beside(FileState other) {
+    public FileState beside(FileState other) {
         if (isErased()) {
             return this;
         }
@@ -263,37 +265,37 @@ record FileState(
     }
 
     /** Whether the file needs no more work. */
-    boolean over() {
+    public boolean over() {
         return sealed.isPresent() || failed.isPresent() || corrected.isPresent() || withdrawn.isPresent() || wentOn();
     }
 
     /** What it waits for, if it does. */
-    Optional<Message> waitsFor() {
+    public Optional<Message> waitsFor() {
         return over() || passed(FileStage.ARRIVED) ? Optional.empty() : waiting.map(Waiting::reason);
     }
 
     /** Why it no longer waits, if waiting is all that happened to it. */
-    Optional<WaitEnd> waitEnd() {
+    public Optional<WaitEnd> waitEnd() {
         return waitsFor().flatMap(any -> waiting).flatMap(Waiting::end);
     }
 
     /** The state when it has stopped waiting, or waits again. */
-    FileState withWaitEnd(Optional<WaitEnd> end) {
+    public FileState withWaitEnd(Optional<WaitEnd> end) {
         return with(waiting.map(known -> new Waiting(known.since(), known.reason(), end)), wentOnAs);
     }
 
     /** What it was closed with, answered or not. */
-    Optional<Question> question() {
+    public Optional<Question> question() {
         return failed.flatMap(EventData.FileFailed::question);
     }
 
     /** The question whose answer it waits for. */
-    Optional<Question> openQuestion() {
+    public Optional<Question> openQuestion() {
         return question().filter(any -> !wentOn());
     }
 
     /** Whether it is withdrawn because another file took its place; nothing of it is erased then. */
-    boolean isReplaced() {
+    public boolean isReplaced() {
         return withdrawn.flatMap(by -> Replacing.successor(by.coded())).isPresent();
     }
 
@@ -305,14 +307,14 @@ record FileState(
     }
 
     /** How it was read. */
-    Optional<FileReading> reading() {
+    public Optional<FileReading> reading() {
         return validated
                 .flatMap(EventData.FileValidated::reading)
                 .or(() -> failed.flatMap(EventData.FileFailed::reading));
     }
 
     /** Whether this generation was only expected or only asked a question, and the file got another. */
-    boolean wentOn() {
+    public boolean wentOn() {
         if (question().isPresent()) {
             return wentOnAs.filter(next -> next > file.generation()).isPresent();
         }
@@ -320,22 +322,22 @@ record FileState(
     }
 
     /** Whether it was skipped, as its content is stored already. */
-    boolean isDuplicate() {
+    public boolean isDuplicate() {
         return sealed.isEmpty()
                 && failed.filter(end -> end.reason().equals(DUPLICATE)).isPresent();
     }
 
     /** Whether no dataset takes it. */
-    boolean hasNoDataset() {
+    public boolean hasNoDataset() {
         return file.dataset().equals(Layout.NO_DATASET);
     }
 
     /** Whether it waits for somebody to give it a contract. */
-    boolean needsContract() {
+    public boolean needsContract() {
         return hasNoDataset() || waitsForProposal();
     }
 
-    boolean waitsForProposal() {
+    public boolean waitsForProposal() {
         return waitsFor()
                 .map(Message::english)
                 .filter(EventData.FileArrived::isForProposal)
@@ -343,28 +345,28 @@ record FileState(
     }
 
     /** Whether its work ended without a single stored row. */
-    boolean hasNoStoredRow() {
+    public boolean hasNoStoredRow() {
         return sealed.filter(end -> end.rows().stored() == 0).isPresent();
     }
 
     /** What its sender should read although it was taken. */
-    List<Message> notes() {
+    public List<Message> notes() {
         return validated.map(EventData.FileValidated::codedNotes).orElse(List.of());
     }
 
     /** Whether it was stored although it differs a lot from earlier files. The seal says so too, as it may come before the notes. */
-    boolean isUnusual() {
+    public boolean isUnusual() {
         return sealed.filter(EventData.FileSealed::unusual).isPresent()
                 || notes().stream().anyMatch(Unusual::isReason);
     }
 
     /** Whether it is unusual, and no newer generation has taken its place. */
-    boolean needsConfirmation() {
+    public boolean needsConfirmation() {
         return isUnusual() && withdrawn.isEmpty() && wentOnAs.orElse(0) <= file.generation();
     }
 
     /** Whether a stage is behind the file: its event was received, or a later one. */
-    boolean passed(FileStage stage) {
+    public boolean passed(FileStage stage) {
         for (FileStage later : FileStage.values()) {
             if (later.compareTo(stage) >= 0 && times.containsKey(later.reachedBy())) {
                 return true;
@@ -374,7 +376,7 @@ record FileState(
     }
 
     /** The stage that the file is in; the last one when it is sealed. */
-    FileStage current() {
+    public FileStage current() {
         for (FileStage stage : FileStage.values()) {
             if (!passed(stage)) {
                 return stage;
@@ -410,22 +412,22 @@ record FileState(
     }
 
     /** The rows, once they are known. */
-    Optional<RowCounts> rows() {
+    public Optional<RowCounts> rows() {
         return sealed.map(EventData.FileSealed::rows).or(() -> validated.map(EventData.FileValidated::rows));
     }
 
     /** Quarantined rows by rule, once they are known. */
-    Map<String, Long> rejects() {
+    public Map<String, Long> rejects() {
         return validated.map(EventData.FileValidated::rejectsByRule).orElse(Map.of());
     }
 
     /** The first quarantined rows, once they are known. */
-    List<RejectedLine> firstRejects() {
+    public List<RejectedLine> firstRejects() {
         return validated.map(EventData.FileValidated::firstRejects).orElse(List.of());
     }
 
     /** Length of the file, once it is known. */
-    Optional<Long> length() {
+    public Optional<Long> length() {
         return arrived.map(EventData.FileArrived::bytes).or(() -> landed.map(EventData.FileLanded::bytes));
     }
 
@@ -437,12 +439,12 @@ record FileState(
     }
 
     /** From its arrival to the end of its work, once both are known. */
-    Optional<Duration> took() {
+    public Optional<Duration> took() {
         return time(EventType.FILE_ARRIVED).flatMap(begin -> finishedAt().map(end -> Duration.between(begin, end)));
     }
 
     /** When a kind of event happened. */
-    Optional<Instant> time(EventType type) {
+    public Optional<Instant> time(EventType type) {
         return Optional.ofNullable(times.get(type));
     }
 

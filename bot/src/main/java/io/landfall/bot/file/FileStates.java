@@ -36,12 +36,12 @@ public final class FileStates {
     public record Totals(long sealed, long empty, long failed, long skipped, RowCounts rows) {}
 
     /** What is known of a generation. */
-    Optional<FileState> find(Transaction transaction, String fileKey) {
+    public Optional<FileState> find(Transaction transaction, String fileKey) {
         return transaction.first("select body from landed_file where file_key = ?", FileStates::read, fileKey);
     }
 
     /** What is known of the generation that a pressed button names, if the person may see it. */
-    Optional<FileState> find(Transaction transaction, ButtonCall press) {
+    public Optional<FileState> find(Transaction transaction, ButtonCall press) {
         return find(transaction, press.argument().split(":", 2)[0])
                 .filter(known -> press.person().sees(known.file().dataset()));
     }
@@ -52,12 +52,12 @@ public final class FileStates {
     }
 
     /** What is known of all generations of a file. */
-    List<FileState> generations(Transaction transaction, String fileId) {
+    public List<FileState> generations(Transaction transaction, String fileId) {
         return transaction.query("select body from landed_file where file_id = ?", FileStates::read, fileId);
     }
 
     /** The files that wait, and the newest of those that did: a file that is moved back has no new event. */
-    List<FileState> waitingOrJustEnded(Transaction transaction) {
+    public List<FileState> waitingOrJustEnded(Transaction transaction) {
         return transaction.query(
                 "select body from landed_file where stage = 'WAITING' union all"
                         + " (select body from landed_file where stage = 'WAIT_ENDED' order by seq desc limit ?)",
@@ -66,7 +66,7 @@ public final class FileStates {
     }
 
     /** Names with this beginning of the files of a dataset that arrived since a moment. */
-    List<String> arrivedNames(Transaction transaction, String dataset, String beginning, Instant since) {
+    public List<String> arrivedNames(Transaction transaction, String dataset, String beginning, Instant since) {
         return transaction.query(
                 "select name from landed_file where dataset = ? and arrived_at >= ? and starts_with(name, ?)",
                 row -> row.getString(1),
@@ -76,7 +76,7 @@ public final class FileStates {
     }
 
     /** Keeps what is known. */
-    void keep(Transaction transaction, FileState state) {
+    public void keep(Transaction transaction, FileState state) {
         RowCounts rows = state.rows().orElse(RowCounts.NONE);
         String body = Json.text(state);
         int known = transaction.update(
@@ -111,7 +111,7 @@ public final class FileStates {
      *
      * @param datasets of these files; empty for all
      */
-    List<FileState> newest(Transaction transaction, List<String> datasets, int from, int most) {
+    public List<FileState> newest(Transaction transaction, List<String> datasets, int from, int most) {
         List<Object> arguments = new ArrayList<>(datasets);
         arguments.addAll(List.of(from, most));
         return transaction.query(
@@ -136,7 +136,7 @@ public final class FileStates {
      *
      * @param datasets of these files; empty for all
      */
-    List<FileState> newest(Transaction transaction, FileGroup group, List<String> datasets, int from, int most) {
+    public List<FileState> newest(Transaction transaction, FileGroup group, List<String> datasets, int from, int most) {
         return transaction.query(
                 "select body from landed_file where " + group.column() + among(datasets)
                         + " order by seq desc offset ? rows fetch next ? rows only",
@@ -145,7 +145,7 @@ public final class FileStates {
     }
 
     /** How many files each group of each dataset has. */
-    Map<String, Map<FileGroup, Integer>> counts(Transaction transaction) {
+    public Map<String, Map<FileGroup, Integer>> counts(Transaction transaction) {
         Map<String, Map<FileGroup, Integer>> counts = new TreeMap<>();
         transaction
                 .query(
@@ -207,7 +207,7 @@ public final class FileStates {
     }
 
     /** Number of the files of some datasets, or of all. */
-    int count(Transaction transaction, List<String> datasets) {
+    public int count(Transaction transaction, List<String> datasets) {
         return transaction
                 .first("select count(*) from landed_file" + of(datasets), row -> row.getInt(1), datasets.toArray())
                 .orElse(0);
@@ -298,7 +298,7 @@ public final class FileStates {
     }
 
     /** Datasets of the files that share a message. */
-    List<String> datasets(Transaction transaction, String digestKey) {
+    public List<String> datasets(Transaction transaction, String digestKey) {
         return transaction.query(
                 "select distinct dataset from landed_file" + DIGEST + " order by dataset",
                 row -> row.getString(1),
@@ -306,7 +306,7 @@ public final class FileStates {
     }
 
     /** The files of these datasets that share a message. */
-    DigestText.Files digest(Transaction transaction, String digestKey, List<String> datasets) {
+    public DigestFiles digest(Transaction transaction, String digestKey, List<String> datasets) {
         String of = " from landed_file" + DIGEST + " and dataset in ("
                 + String.join(", ", Collections.nCopies(datasets.size(), "?")) + ")";
         List<Object> arguments = new ArrayList<>(List.of(digestKey));
@@ -324,7 +324,7 @@ public final class FileStates {
                                 + " count(*) filter (where stage = 'ASKING') as asking,"
                                 + " coalesce(sum(rows_stored), 0) as rows_stored,"
                                 + " coalesce(sum(rows_quarantined), 0) as rows_rejected" + of,
-                        row -> new DigestText.Files(
+                        row -> new DigestFiles(
                                 datasets,
                                 row.getLong("files"),
                                 row.getLong("stored"),
@@ -367,7 +367,7 @@ public final class FileStates {
                 body);
     }
 
-    static FileState read(ResultSet row) throws SQLException {
+    public static FileState read(ResultSet row) throws SQLException {
         return Json.read(row.getString("body"), FileState.class);
     }
 }

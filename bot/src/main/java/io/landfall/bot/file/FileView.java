@@ -65,7 +65,7 @@ public record FileView(
     /** A rule and how many rows broke it first. */
     public record Rejects(String column, String rule, long rows) {}
 
-    static FileView of(FileState state, Datasets datasets) {
+    public static FileView of(FileState state, Datasets datasets) {
         return new FileView(
                 state.file(),
                 datasets.title(state.file().dataset()),

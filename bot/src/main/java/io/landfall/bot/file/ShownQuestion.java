@@ -27,7 +27,7 @@ public record ShownQuestion(Question question, List<FileRef> files, long count, 
     }
 
     /** The question of one file, if it waits. */
-    static Optional<ShownQuestion> of(FileState state) {
+    public static Optional<ShownQuestion> of(FileState state) {
         return state.openQuestion().map(question -> new ShownQuestion(question, List.of(state.file()), 1, false));
     }
 
@@ -42,7 +42,7 @@ public record ShownQuestion(Question question, List<FileRef> files, long count, 
     }
 
     /** The arguments of the command that a button stands for; empty if the file never offered it. */
-    static Optional<Map<String, String>> arguments(FileState state, String action) {
+    public static Optional<Map<String, String>> arguments(FileState state, String action) {
         Matcher parts = ACTION.matcher(action);
         Optional<Question> question = state.question();
         if (question.isEmpty()

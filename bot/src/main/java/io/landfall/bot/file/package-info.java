@@ -1,4 +1,4 @@
-/** The message of each file, which moves forward with its stages. */
+/** What the bot knows of each file, from the events of its stages. */
 @NullMarked
 package io.landfall.bot.file;
 

@@ -123,6 +123,8 @@ public final class BuilderPages implements WebFeature {
         Request request = forms.change(context).with(Argument.SCHEDULE, Json.text(fields.schedule()));
         commands.answer(
                 context,
-                fields.hasPlan() ? request.with(Argument.PLAN, Json.text(fields.plan(forms.contract(context)))) : request);
+                fields.hasPlan()
+                        ? request.with(Argument.PLAN, Json.text(fields.plan(forms.contract(context))))
+                        : request);
     }
 }

@@ -1,8 +1,8 @@
 package io.landfall.bot.incoming;
 
-import io.landfall.contract.text.Sha256;
 import io.landfall.bot.database.Transaction;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.text.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -44,9 +44,7 @@ final class IncomingUpdates {
         List<Stored> oldest = transaction.query(
                 "select update_key, body from incoming_update where processed_at is null order by seq"
                         + " fetch first 1 rows only",
-                row -> new Stored(
-                        row.getString("update_key"),
-                        Json.read(row.getString("body"), Incoming.class)));
+                row -> new Stored(row.getString("update_key"), Json.read(row.getString("body"), Incoming.class)));
         return oldest.stream().findFirst();
     }
 

@@ -1,6 +1,5 @@
 package io.landfall.bot.link;
 
-import io.landfall.bot.web.WebCommands;
 import io.javalin.http.HttpStatus;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Database;
@@ -9,6 +8,7 @@ import io.landfall.bot.upload.RefusedUploadException;
 import io.landfall.bot.upload.RefusedUploadException.Reason;
 import io.landfall.bot.upload.SenderInbox;
 import io.landfall.bot.upload.SenderInbox.SameName;
+import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -66,11 +66,7 @@ public final class LinkUploads implements WebFeature {
                 visit.contract(), visit.sender().name(), parameter(visit, "name"), sameName(visit), new Body(visit));
         database.inTurn(transaction -> {
             records.done(
-                    transaction,
-                    WebCommands.newId(),
-                    visit.requester(),
-                    "send",
-                    visit.dataset() + "/" + file.path());
+                    transaction, WebCommands.newId(), visit.requester(), "send", visit.dataset() + "/" + file.path());
             return true;
         });
         visit.context().status(HttpStatus.CREATED).result(file.isData() ? file.fileId() : "");

@@ -1,10 +1,10 @@
 package io.landfall.bot.outgoing;
 
-import io.landfall.contract.event.EventType;
-import io.landfall.contract.event.EventData;
-import io.landfall.contract.command.Argument;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.worker.Signal;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import java.time.Instant;
 import java.util.List;

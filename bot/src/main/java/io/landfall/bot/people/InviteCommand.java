@@ -1,6 +1,5 @@
 package io.landfall.bot.people;
 
-import io.landfall.contract.layout.FileRef;
 import io.landfall.bot.command.BotCommand;
 import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.database.Transaction;
@@ -9,6 +8,7 @@ import io.landfall.bot.person.CommandRecords;
 import io.landfall.bot.person.Persons;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.contract.command.Role;
+import io.landfall.contract.layout.FileRef;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

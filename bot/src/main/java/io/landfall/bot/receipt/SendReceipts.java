@@ -1,6 +1,5 @@
 package io.landfall.bot.receipt;
 
-import io.landfall.contract.layout.CorrectionName;
 import io.landfall.bot.contact.Contact;
 import io.landfall.bot.contact.Contacts;
 import io.landfall.bot.database.Database;
@@ -19,6 +18,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.layout.CorrectionName;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import java.time.Clock;
@@ -241,7 +241,8 @@ public final class SendReceipts implements EventReaction {
                 .with(Argument.FILE_ID, file.fileId())
                 .with(Argument.WORKBOOK, true)
                 .with(Argument.LANGUAGE, texts.language());
-        events.publishCommand(transaction, id, new EventData.Command(request.verb().word(), request.arguments(), "receipt"), now);
+        events.publishCommand(
+                transaction, id, new EventData.Command(request.verb().word(), request.arguments(), "receipt"), now);
         transaction.update(
                 "update receipt set command_id = ?, asked_at = ?, written = null where file_id = ?",
                 id,

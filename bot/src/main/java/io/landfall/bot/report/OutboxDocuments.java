@@ -1,6 +1,5 @@
 package io.landfall.bot.report;
 
-import io.landfall.contract.text.Sha256;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.report.figure.Figures;
@@ -10,6 +9,7 @@ import io.landfall.bot.telegram.UndeliverableException;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.text.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

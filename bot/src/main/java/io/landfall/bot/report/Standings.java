@@ -143,8 +143,8 @@ final class Standings {
     }
 
     private static CurrentFile read(ResultSet row) throws SQLException {
-        Optional<WithdrawnState> state = Transaction.text(row, "withdrawal")
-                .map(body -> Json.read(body, WithdrawnState.class));
+        Optional<WithdrawnState> state =
+                Transaction.text(row, "withdrawal").map(body -> Json.read(body, WithdrawnState.class));
         Optional<String> successor =
                 state.flatMap(known -> Replacing.successor(known.withdrawn().coded()));
         Standing.Kind kind = state.isEmpty()

@@ -1,6 +1,5 @@
 package io.landfall.bot.rows;
 
-import io.landfall.contract.layout.FileRef;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
@@ -16,6 +15,7 @@ import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.ledger.RejectOverview;

@@ -1,13 +1,13 @@
 package io.landfall.bot.schedule;
 
 import io.landfall.bot.control.OwnCommands;
-import io.landfall.bot.control.OwnCommands.Result;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.totals.SenderTotals;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.schedule.DeliveryRules;
 import java.time.LocalDate;
@@ -38,21 +38,21 @@ public final class Excuses implements OwnCommands.Handler {
     }
 
     @Override
-    public Result execute(Transaction transaction, Request request) {
+    public OwnCommands.Result execute(Transaction transaction, Request request) {
         String dataset = request.get(Argument.DATASET);
         Optional<DatasetContract> contract = datasets.contract(dataset);
         if (contract.isEmpty()) {
-            return Result.refused(Message.of("sender.no-dataset").with("dataset", dataset));
+            return refused(Message.of("sender.no-dataset").with("dataset", dataset));
         }
         String sender = request.find(Argument.SENT_BY).orElse(ALL);
         if (!sender.equals(ALL) && contract.get().senders().named(sender).isEmpty()) {
-            return Result.refused(contract.get().senders().unknown(sender));
+            return refused(contract.get().senders().unknown(sender));
         }
         DeliveryRules rules = contract.get().arrival().deliveries().orElse(DeliveryRules.MONTHLY);
         LocalDate from = rules.on(request.get(Argument.FROM)).from();
         LocalDate to = rules.on(request.find(Argument.TO).orElse(from)).to();
         if (rules.every().between(from, to) >= MAX_PERIODS) {
-            return Result.refused(Message.of("sender.many-periods").with("max", MAX_PERIODS));
+            return refused(Message.of("sender.many-periods").with("max", MAX_PERIODS));
         }
         Message who = sender.equals(ALL) ? Message.of("sender.all") : Message.text(sender);
         if (request.find(Argument.UNDO).orElse(false)) {
@@ -63,8 +63,10 @@ public final class Excuses implements OwnCommands.Handler {
                     from,
                     to);
             return removed == 0
-                    ? Result.refused(Message.of("sender.not-excused").with("sender", who))
-                    : Result.done(Message.of("sender.expected")
+                    ? refused(Message.of("sender.not-excused").with("sender", who))
+                    : new OwnCommands.Result(
+                            Outcome.DONE,
+                            Message.of("sender.expected")
                                     .with("sender", who)
                                     .with("from", from)
                                     .with("to", to));
@@ -72,9 +74,15 @@ public final class Excuses implements OwnCommands.Handler {
         for (LocalDate period = from; !period.isAfter(to); period = period.plus(1, rules.every())) {
             transaction.update("insert into excuse values (?, ?, ?) on conflict do nothing", dataset, sender, period);
         }
-        return Result.done(Message.of("sender.excused")
+        return new OwnCommands.Result(
+                Outcome.DONE,
+                Message.of("sender.excused")
                         .with("sender", who)
                         .with("from", from)
                         .with("to", to));
+    }
+
+    private static OwnCommands.Result refused(Message why) {
+        return new OwnCommands.Result(Outcome.REFUSED, why);
     }
 }

@@ -1,6 +1,5 @@
 package io.landfall.bot.upload;
 
-import io.landfall.contract.text.NameSpellings;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
@@ -13,6 +12,7 @@ import io.landfall.contract.layout.CorrectionName;
 import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.sender.Sender;
 import io.landfall.contract.text.Glob;
+import io.landfall.contract.text.NameSpellings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

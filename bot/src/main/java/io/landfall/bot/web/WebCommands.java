@@ -147,8 +147,7 @@ public final class WebCommands implements EventReaction, WebFeature {
 
     /** Records that a person put a file at a path of the inbox. */
     public void recordSent(Person person, String path) {
-        database.change(
-                transaction -> records.done(transaction, newId(), person.onThePage(), "send", path));
+        database.change(transaction -> records.done(transaction, newId(), person.onThePage(), "send", path));
     }
 
     /** Who asks for something, if the person may do it; notes it otherwise. */
@@ -161,8 +160,7 @@ public final class WebCommands implements EventReaction, WebFeature {
     }
 
     private ForbiddenResponse refusal(Person person, String what, String reason) {
-        database.change(
-                transaction -> records.refuse(transaction, newId(), person.onThePage(), what));
+        database.change(transaction -> records.refuse(transaction, newId(), person.onThePage(), what));
         return new ForbiddenResponse(reason);
     }
 

@@ -125,6 +125,9 @@ class FileStateTest {
         FileState state = after(TestEvents.wholeWay(FILE));
 
         assertThat(Json.read(Json.bytes(state), FileState.class)).isEqualTo(state);
+        assertThat(Json.mapper().valueToTree(FileState.of(FILE)).fieldNames())
+                .toIterable()
+                .containsExactlyInAnyOrder("file", "times");
         assertThat(Json.read(Json.bytes(FileState.of(FILE)), FileState.class)).isEqualTo(FileState.of(FILE));
     }
 

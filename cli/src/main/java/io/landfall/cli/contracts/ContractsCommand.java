@@ -1,9 +1,9 @@
 package io.landfall.cli.contracts;
 
-import io.landfall.contract.layout.FileRef;
 import io.landfall.cli.context.CommandContext;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
@@ -96,8 +96,7 @@ public final class ContractsCommand implements Callable<Integer> {
     }
 
     private static ProposedContract proposed(WebHdfsFiles files, String dataset) throws IOException {
-        Optional<byte[]> proposed =
-                FileRef.isDataset(dataset) ? files.read(Layout.draft(dataset)) : Optional.empty();
+        Optional<byte[]> proposed = FileRef.isDataset(dataset) ? files.read(Layout.draft(dataset)) : Optional.empty();
         return Json.read(
                 proposed.orElseThrow(() -> Refusal.wrongInput("there is no contract for '" + Terminal.plain(dataset)
                         + "', neither in force nor proposed; ./landfall contracts lists them")),

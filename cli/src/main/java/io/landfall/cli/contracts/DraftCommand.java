@@ -1,10 +1,10 @@
 package io.landfall.cli.contracts;
 
-import io.landfall.contract.layout.FileRef;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.VerbLine;
 import io.landfall.cli.context.WrongInputException;
 import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.draft.ContractDraft;
 import io.landfall.engine.draft.Questions;

@@ -1,8 +1,8 @@
 package io.landfall.cli.data;
 
-import io.landfall.contract.layout.FileRef;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.WrongInputException;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.text.NameSpellings;
 import io.landfall.engine.hdfs.Hdfs;

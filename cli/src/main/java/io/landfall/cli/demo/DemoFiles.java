@@ -1,9 +1,9 @@
 package io.landfall.cli.demo;
 
-import io.landfall.contract.text.Sha256;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.text.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

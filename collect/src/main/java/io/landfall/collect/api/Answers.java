@@ -1,6 +1,5 @@
 package io.landfall.collect.api;
 
-import io.landfall.contract.text.Sha256;
 import io.landfall.collect.handover.HandOver;
 import io.landfall.collect.handover.JobCommands;
 import io.landfall.contract.hdfs.WebHdfs;
@@ -9,6 +8,7 @@ import io.landfall.contract.source.ApiRequest;
 import io.landfall.contract.source.ApiSource;
 import io.landfall.contract.source.CollectedInput;
 import io.landfall.contract.source.Paging;
+import io.landfall.contract.text.Sha256;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

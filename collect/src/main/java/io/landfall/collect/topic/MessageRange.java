@@ -1,8 +1,8 @@
 package io.landfall.collect.topic;
 
-import io.landfall.contract.text.Sha256;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.source.CollectedInput;
+import io.landfall.contract.text.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
 import java.time.LocalDate;

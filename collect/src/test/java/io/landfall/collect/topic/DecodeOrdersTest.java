@@ -1,6 +1,5 @@
 package io.landfall.collect.topic;
 
-import io.landfall.contract.text.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +14,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.text.Sha256;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;

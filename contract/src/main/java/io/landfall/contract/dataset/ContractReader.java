@@ -1,9 +1,9 @@
 package io.landfall.contract.dataset;
 
-import io.landfall.contract.text.Sha256;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.text.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

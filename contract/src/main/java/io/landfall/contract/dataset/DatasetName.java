@@ -1,7 +1,7 @@
 package io.landfall.contract.dataset;
 
-import io.landfall.contract.layout.FileRef;
 import com.fasterxml.jackson.core.JsonPointer;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import java.util.Locale;
 

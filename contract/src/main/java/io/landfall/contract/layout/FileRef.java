@@ -1,7 +1,7 @@
 package io.landfall.contract.layout;
 
-import io.landfall.contract.text.Sha256;
 import io.landfall.contract.text.NameSpellings;
+import io.landfall.contract.text.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;

@@ -1,8 +1,9 @@
 package io.landfall.contract.text;
 
-import java.util.HexFormat;
-import java.security.NoSuchAlgorithmException;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
 /** The hash of contents, ids and secret codes. */
 public final class Sha256 {
     private Sha256() {}

@@ -1,7 +1,7 @@
 package io.landfall.deployer;
 
-import io.landfall.contract.text.Sha256;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.text.Sha256;
 import io.landfall.deployer.terminal.Refusal;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.landfall.format.sheet;
 
-import io.landfall.contract.text.Sha256;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.text.Sha256;
 import io.landfall.format.container.Container;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.Original;

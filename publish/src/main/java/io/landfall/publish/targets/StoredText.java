@@ -38,9 +38,7 @@ public final class StoredText {
         if (encoded.length <= maxBytes) {
             return text;
         }
-        String end = "~"
-                + HexFormat.of()
-                        .formatHex(Sha256.newDigest().digest(encoded), 0, HASH_BYTES);
+        String end = "~" + HexFormat.of().formatHex(Sha256.newDigest().digest(encoded), 0, HASH_BYTES);
         return truncated(text, maxBytes - end.length()) + end;
     }
 }

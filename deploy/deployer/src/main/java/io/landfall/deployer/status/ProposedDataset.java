@@ -26,8 +26,7 @@ public record ProposedDataset(String dataset, long rows, long passing) {
             Optional<String> json =
                     entry.name().startsWith(".") ? Optional.empty() : hdfs.find(Layout.DRAFTS + "/" + entry.name());
             if (json.isPresent()) {
-                ProposedContract proposed =
-                        Json.read(json.get(), ProposedContract.class);
+                ProposedContract proposed = Json.read(json.get(), ProposedContract.class);
                 proposals.add(new ProposedDataset(proposed.dataset(), proposed.rows(), proposed.passing()));
             }
         }

@@ -1,7 +1,7 @@
 package io.landfall.job.control.files;
 
-import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;

@@ -1,7 +1,7 @@
 package io.landfall.job.control.janitor;
 
-import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;

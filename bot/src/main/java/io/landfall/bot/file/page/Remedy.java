@@ -1,5 +1,7 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.page;
 
+import io.landfall.bot.file.FileView;
+import io.landfall.bot.file.chat.FileCommandButton;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.layout.Layout;

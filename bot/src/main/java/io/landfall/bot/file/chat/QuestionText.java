@@ -1,5 +1,6 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
+import io.landfall.bot.file.ShownQuestion;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.text.HtmlText;

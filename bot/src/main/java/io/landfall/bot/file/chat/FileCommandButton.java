@@ -1,4 +1,4 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
 import io.landfall.bot.command.ButtonAction;
 import io.landfall.bot.command.ButtonCall;
@@ -6,6 +6,8 @@ import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.control.PendingCommand;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.file.FileState;
+import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
@@ -57,7 +59,7 @@ public final class FileCommandButton implements ButtonAction {
     }
 
     /** The job knows the id of a file only after it has taken the file. */
-    static Request request(Verb verb, FileRef file) {
+    public static Request request(Verb verb, FileRef file) {
         Request request = verb.with(Argument.DATASET, file.dataset());
         return verb.required().contains(Argument.NAME)
                 ? request.with(Argument.NAME, file.name())

@@ -1,8 +1,10 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.event.EventReaction;
+import io.landfall.bot.file.FileState;
+import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.Chats;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.OutgoingMessages;

@@ -1,4 +1,4 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
 import io.landfall.bot.command.BotCommand;
 import io.landfall.bot.command.ButtonAction;
@@ -6,6 +6,8 @@ import io.landfall.bot.command.ButtonCall;
 import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.file.FileState;
+import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.OutgoingMessages;

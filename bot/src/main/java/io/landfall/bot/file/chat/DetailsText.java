@@ -1,5 +1,7 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
+import io.landfall.bot.file.FileStage;
+import io.landfall.bot.file.FileState;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.ledger.FileReading;

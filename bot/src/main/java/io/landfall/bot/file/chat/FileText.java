@@ -1,5 +1,7 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
+import io.landfall.bot.file.FileStage;
+import io.landfall.bot.file.FileState;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.text.HtmlText;
@@ -17,7 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The message of a file, made of nothing but its state: the same state always gives the same message. */
-final class FileText {
+public final class FileText {
     private static final int MOST_RULES = 4;
     private static final int MOST_NOTES = 4;
 
@@ -96,7 +98,7 @@ final class FileText {
     }
 
     /** What becomes of a withdrawn file, and when. */
-    static String erasure(Duration after, Texts texts) {
+    public static String erasure(Duration after, Texts texts) {
         boolean isDays = after.toDays() > 0 && after.equals(Duration.ofDays(after.toDays()));
         return texts.get("file.gone", isDays ? texts.get("duration.days", after.toDays()) : texts.duration(after));
     }

@@ -1,7 +1,10 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.file.FileState;
+import io.landfall.bot.file.FileStates;
+import io.landfall.bot.file.ShownQuestion;
 import io.landfall.bot.outgoing.Chats;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.OutgoingMessages;
@@ -81,17 +84,17 @@ public final class OpenQuestions {
     }
 
     /** The message of a question. */
-    Content.Text text(ShownQuestion asked, Texts texts) {
+    public Content.Text text(ShownQuestion asked, Texts texts) {
         return QuestionText.of(asked, datasets.title(asked.file().dataset()), texts);
     }
 
     /** The question of a file with all files that share it, if the file waits. */
-    Optional<ShownQuestion> sharedBy(Transaction transaction, FileState state) {
+    public Optional<ShownQuestion> sharedBy(Transaction transaction, FileState state) {
         return key(state).flatMap(key -> find(transaction, key));
     }
 
     /** The oldest open questions of the datasets that a person sees. */
-    List<ShownQuestion> oldest(Transaction transaction, Person person, int max) {
+    public List<ShownQuestion> oldest(Transaction transaction, Person person, int max) {
         return transaction
                 .query(
                         "select question_key, dataset from asking_file join landed_file using (file_key)"

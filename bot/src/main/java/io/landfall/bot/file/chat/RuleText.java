@@ -1,4 +1,4 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;

@@ -1,4 +1,4 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
 import io.landfall.bot.command.ButtonAction;
 import io.landfall.bot.command.ButtonCall;
@@ -6,6 +6,9 @@ import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.control.PendingCommand;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.file.FileState;
+import io.landfall.bot.file.FileStates;
+import io.landfall.bot.file.ShownQuestion;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.text.Texts;
@@ -44,7 +47,7 @@ public final class AnswerButton implements ButtonAction {
     }
 
     /** The command that a button stands for, here and on the page; empty if there is no such button. */
-    static Optional<Request> request(FileState state, String action) {
+    public static Optional<Request> request(FileState state, String action) {
         return action.matches(REOPEN + "-(file|all)")
                 ? Optional.of(FileCommandButton.request(Verb.REOPEN, state.file())
                         .with(Argument.ALL_FILES, action.endsWith("all")))

@@ -1,8 +1,9 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
 import io.landfall.bot.command.ButtonAction;
 import io.landfall.bot.command.ButtonCall;
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.file.FileStates;
 import io.landfall.bot.report.ReportDeliveries;
 import io.landfall.bot.report.Reports;
 import java.util.List;

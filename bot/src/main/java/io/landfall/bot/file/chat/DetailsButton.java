@@ -1,9 +1,11 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
 import io.landfall.bot.command.ButtonAction;
 import io.landfall.bot.command.ButtonCall;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.file.FileState;
+import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.MessageRequest;
 import io.landfall.bot.outgoing.OutgoingMessages;

@@ -1,12 +1,13 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
-import io.landfall.contract.layout.CorrectionName;
 import io.landfall.bot.command.ButtonAction;
 import io.landfall.bot.command.ButtonCall;
 import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.control.PendingCommand;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.file.FileState;
+import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.DeliveryReaction;
 import io.landfall.bot.outgoing.OutgoingMessage;
@@ -16,6 +17,7 @@ import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.command.Verb;
+import io.landfall.contract.layout.CorrectionName;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import java.util.Optional;

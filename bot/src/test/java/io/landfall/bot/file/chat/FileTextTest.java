@@ -1,8 +1,9 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.TestEvents;
+import io.landfall.bot.file.FileState;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.text.HtmlText;

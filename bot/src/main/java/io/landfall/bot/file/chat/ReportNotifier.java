@@ -1,4 +1,4 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
 import io.landfall.bot.control.PendingCommand;
 import io.landfall.bot.control.PendingCommands;

@@ -1,4 +1,4 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.page;
 
 import io.landfall.contract.event.EventData;
 import java.util.List;

@@ -1,5 +1,6 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.page;
 
+import io.landfall.bot.file.FileGroup;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;

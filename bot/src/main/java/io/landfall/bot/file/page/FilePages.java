@@ -1,10 +1,20 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.page;
 
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.file.Attention;
+import io.landfall.bot.file.FileGroup;
+import io.landfall.bot.file.FileState;
+import io.landfall.bot.file.FileStates;
+import io.landfall.bot.file.FileView;
+import io.landfall.bot.file.ShownQuestion;
+import io.landfall.bot.file.chat.AnswerButton;
+import io.landfall.bot.file.chat.FileCommandButton;
+import io.landfall.bot.file.chat.FileText;
+import io.landfall.bot.file.chat.OpenQuestions;
 import io.landfall.bot.person.Person;
 import io.landfall.bot.report.Reports;
 import io.landfall.bot.text.Texts;

@@ -1,5 +1,6 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
+import io.landfall.bot.file.DigestFiles;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.text.HtmlText;
@@ -16,35 +17,12 @@ final class DigestText {
     private DigestText() {}
 
     /**
-     * What is known of the files.
-     *
-     * @param datasets of the files
-     * @param stored how many of them are stored
-     * @param working how many are on their way
-     * @param asking how many wait for an answer
-     * @param failed how many were not taken
-     * @param rowsStored stored rows of all
-     * @param rowsRejected rejected rows of all
-     * @param attention the first ones that somebody should look at
-     */
-    record Files(
-            List<String> datasets,
-            long all,
-            long stored,
-            long working,
-            long asking,
-            long failed,
-            long rowsStored,
-            long rowsRejected,
-            List<FileState> attention) {}
-
-    /**
      * The message as it should look now.
      *
      * @param title what people call a dataset
      * @param reports how many of the files have reports
      */
-    static Content.Text of(Files files, UnaryOperator<String> title, int reports, Texts texts) {
+    static Content.Text of(DigestFiles files, UnaryOperator<String> title, int reports, Texts texts) {
         if (files.all() == 0) {
             return Content.Text.of(texts.get("question.closed"));
         }

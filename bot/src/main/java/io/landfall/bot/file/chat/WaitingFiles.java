@@ -1,8 +1,11 @@
-package io.landfall.bot.file;
+package io.landfall.bot.file.chat;
 
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.file.FileState;
+import io.landfall.bot.file.FileStates;
+import io.landfall.bot.file.WaitEnd;
 import io.landfall.bot.upload.InboxFolder;
 import io.landfall.bot.web.PageChanges;
 import io.landfall.contract.event.EventData.FileArrived;
