@@ -11,14 +11,12 @@ import java.util.List;
 final class InboxWatchDriver {
     static final String PATH = "/mnt/inbox";
 
-    private final Inbox inbox;
     private final MovableClock clock;
     private final InboxMemory memory;
     private final InboxWatch watch;
 
     InboxWatchDriver(
             Inbox inbox, MovableClock clock, InboxMemory memory, boolean sentinelSeen, FolderRulesBuilder... rules) {
-        this.inbox = inbox;
         this.clock = clock;
         this.memory = memory;
         List<FolderRules> folders =
