@@ -49,6 +49,9 @@
         <dd>@template.figure(texts = texts, table = table, figures = figures, sum = table.totals().all())</dd>
       </div>
     </dl>
+    @for(var warning : table.totals().units().warning(table.measure(texts)).stream().toList())
+      <p class="message" id="mixed-units"><bdi>${texts.said(warning)}</bdi></p>
+    @endfor
   @endif
   @if(failure.isPresent())
     <p class="message" id="totals-failed">${texts.get("overview.failed", failure.get())}</p>

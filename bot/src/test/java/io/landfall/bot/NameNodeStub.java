@@ -10,6 +10,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Answers what the pages ask of HDFS, from memory. The tests of the whole system ask a real one. */
@@ -37,8 +39,33 @@ final class NameNodeStub implements AutoCloseable {
         files.put(path, text.getBytes(StandardCharsets.UTF_8));
     }
 
+    Optional<byte[]> read(String path) {
+        return Optional.ofNullable(files.get(path));
+    }
+
+    private void change(String path, HttpExchange exchange) throws IOException {
+        String query = exchange.getRequestURI().getQuery();
+        if (query.equals("content")) {
+            files.put(path, exchange.getRequestBody().readAllBytes());
+        } else if (query.startsWith("op=RENAME")) {
+            files.put(
+                    query.replaceFirst(".*destination=/landfall/([^&]*).*", "$1"),
+                    Objects.requireNonNull(files.remove(path)));
+        } else if (query.startsWith("op=DELETE")) {
+            files.remove(path);
+        }
+        byte[] reply = Json.bytes(Map.of("boolean", true, "Location", address() + ROOT + path + "?content"));
+        exchange.sendResponseHeaders(200, reply.length);
+        exchange.getResponseBody().write(reply);
+        exchange.close();
+    }
+
     private void answer(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath().substring(ROOT.length());
+        if (!exchange.getRequestMethod().equals("GET")) {
+            change(path, exchange);
+            return;
+        }
         byte[] content = files.getOrDefault(path, new byte[0]);
         boolean lists = exchange.getRequestURI().getQuery().contains("LISTSTATUS");
         if (lists) {

@@ -6,9 +6,11 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.sender.ExcusedPeriods;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +68,27 @@ class OverviewTest {
             assertThat(offices.overview()).contains("2 of 2", "Nothing needs attention");
             assertThat(alarms(offices)).hasSize(2);
             assertThat(offices.ask("GET", "/system", "").body()).contains("excuse", "sender=North");
+            String copy = ExcusedPeriods.path(Offices.DATASET);
+            assertThat(ExcusedPeriods.of(offices.hdfs.read(copy)).excuses())
+                    .containsExactly(new ExcusedPeriods.Excuse("North", LocalDate.of(2026, 2, 1)));
+            excuse(offices, "sender=North&from=2026-02-14&undo=true");
+            offices.look();
+            assertThat(ExcusedPeriods.of(offices.hdfs.read(copy)).excuses()).isEmpty();
+        }
+    }
+
+    @Test
+    void saysWhenATotalMixesCurrencies() throws Exception {
+        try (Offices offices = new Offices(
+                folder,
+                Offices.CONTRACT.replace(
+                        "slaProperties", "      - {name: currency, logicalType: string}\nslaProperties"))) {
+            offices.store("a.csv", "North", "2026-02-10", 3, 1000.25);
+            offices.sql(
+                    "alter table landfall.climate_daily add currency text; update landfall.climate_daily set currency = (array['EUR', 'eur', 'USD'])[_row]");
+
+            assertThat(offices.overview())
+                    .contains("«Amount» mix different currencies or units (2,000.50 EUR; 1,000.25 USD)");
         }
     }
 

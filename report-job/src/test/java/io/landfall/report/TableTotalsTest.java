@@ -6,9 +6,11 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.sender.ExcusedPeriods;
 import io.landfall.report.job.ReportScope;
 import io.landfall.report.outbox.ReportRecord;
 import io.landfall.report.query.Coverage;
+import io.landfall.report.query.Extent;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -72,6 +74,32 @@ class TableTotalsTest {
                             .coverage())
                     .contains(new Coverage("day", Optional.of(LocalDate.of(2026, 2, 1)), List.of(april.fileId())));
         }
+    }
+
+    @Test
+    void keepsCurrenciesApartAndDoesNotMissAnExcusedSender(@TempDir Path folder) throws IOException {
+        OfficeSales sales = new OfficeSales(folder);
+        sales.contract(OfficeSales.CONTRACT
+                .replace("businessName: Product", "businessName: Currency")
+                .replace("category: product", "total: amount"));
+        sales.send("north-04.csv", "North", 0, "'2026-03-01', 'tea.', 1, 1");
+        Path excuses = sales.warehouse().root().resolve(ExcusedPeriods.path("sales"));
+        Files.createDirectories(excuses.getParent());
+        Files.write(
+                excuses,
+                Json.bytes(new ExcusedPeriods(List.of(new ExcusedPeriods.Excuse("South", LocalDate.of(2026, 3, 1))))));
+
+        assertThat(sales.report(ALL))
+                .containsSequence(
+                        "Amount, Tea|4,401.10", "Amount, Jam|100.00", "Amount, without a unit|7.50", "Quantity|48")
+                .containsSequence("North|1|100.00|100.0", "Total|1|100.00|100.0")
+                .contains("Rows: 6", "Price, Jam|50.00|50.00|50.00", "No file is expected for March 2026: South.")
+                .noneMatch(line -> line.contains("4,508.60") || line.startsWith("No file for"));
+        assertThat(sales.report(
+                        new ReportScope.PeriodReport("sales", Extent.ALL, "summary", Optional.of("table-summary"))))
+                .contains(
+                        "The figures of «Amount» mix different currencies or units (4,401.10 Tea; 100.00 Jam; 7.50 without a unit).",
+                        "Price|6|–|59.75|1.00|100.01");
     }
 
     @Test

@@ -49,4 +49,9 @@ public record Field(String name, String title, Kind kind, String term) {
         String value = kind == Kind.NUMBER ? term + "::float8" : "date_part('epoch', " + term + ")";
         return "nullif(nullif(nullif(" + value + ", 'NaN'), 'Infinity'), '-Infinity')";
     }
+
+    /** A finite number as a decimal in SQL, or NULL. */
+    String exact() {
+        return "CASE WHEN " + coordinate() + " IS NOT NULL THEN " + term + "::numeric END";
+    }
 }

@@ -8,6 +8,7 @@ import io.landfall.bot.worker.BackgroundWorker;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.ReportPeriod;
 import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,7 +24,8 @@ import java.util.Optional;
  * @param lines by its second group, for each key of the first
  * @param isTooLong whether a document can't have so many lines
  */
-public record PlanPreview(List<Line> groups, Map<String, List<Line>> lines, Line total, boolean isTooLong) {
+public record PlanPreview(
+        List<Line> groups, Map<String, List<Line>> lines, Line total, boolean isTooLong, List<Message> warnings) {
     /** The rows of a query that a document can show. */
     public static final int MAX_LINES = 20_000;
 

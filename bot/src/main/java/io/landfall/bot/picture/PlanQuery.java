@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.ReportPeriod;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.form.saved.ReportPlan.Figure;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.Senders;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
@@ -54,6 +55,7 @@ record PlanQuery(ShownRows rows, ReportPlan plan) {
                 plan.order(1),
                 plan.order(depth));
         List<Found> found = rows.queries().rows(sql, this::found, 2 - depth, PlanPreview.MAX_LINES + 1);
+        List<Message> warnings = rows.mixedUnits(columns, within(days));
         return found.stream()
                 .findFirst()
                 .map(total -> new PlanPreview(
@@ -66,7 +68,8 @@ record PlanQuery(ShownRows rows, ReportPlan plan) {
                                 .collect(Collectors.groupingBy(
                                         Found::group, Collectors.mapping(Found::line, Collectors.toList()))),
                         total.line(),
-                        found.size() > PlanPreview.MAX_LINES));
+                        found.size() > PlanPreview.MAX_LINES,
+                        warnings));
     }
 
     private Found found(ResultSet row) throws SQLException {
@@ -85,7 +88,7 @@ record PlanQuery(ShownRows rows, ReportPlan plan) {
     private String value(String name) {
         return ShownRows.named(rows.fields(), name)
                 .filter(field -> field.kind() == Field.Kind.NUMBER)
-                .map(field -> "CASE WHEN " + field.coordinate() + " IS NOT NULL THEN " + field.term() + "::numeric END")
+                .map(Field::exact)
                 .orElse("NULL::numeric");
     }
 

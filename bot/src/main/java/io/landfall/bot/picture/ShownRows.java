@@ -1,9 +1,14 @@
 package io.landfall.bot.picture;
 
+import io.landfall.bot.totals.UnitsQuery;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.total.UnitColumns;
+import io.landfall.contract.total.UnitTotals;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,5 +145,21 @@ record ShownRows(Queries queries, DatasetContract contract, PublishedFiles files
             }
         }
         return Optional.empty();
+    }
+
+    /** A warning for each of these numbers that has several currencies or units in the rows that meet a condition. */
+    List<Message> mixedUnits(List<String> numbers, String condition) throws SQLException {
+        List<Message> warnings = new ArrayList<>();
+        for (String name : numbers) {
+            Optional<Field> number = named(of(Field.Kind.NUMBER), name);
+            Optional<Field> unit = UnitColumns.of(contract, name).flatMap(column -> named(fields, column.name()));
+            if (number.isPresent() && unit.isPresent()) {
+                String sql = UnitsQuery.sql(unit.get().term(), number.get().exact(), source + " AND " + condition);
+                UnitTotals.of(queries.rows(sql, UnitsQuery::read))
+                        .warning(number.get().title())
+                        .ifPresent(warnings::add);
+            }
+        }
+        return warnings;
     }
 }

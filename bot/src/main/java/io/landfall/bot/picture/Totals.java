@@ -1,5 +1,6 @@
 package io.landfall.bot.picture;
 
+import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.sql.SQLException;
@@ -21,7 +22,8 @@ public record Totals(
         Optional<Field> category,
         String month,
         Optional<Bars> byMonth,
-        Optional<Bars> byCategory) {
+        Optional<Bars> byCategory,
+        List<Message> warnings) {
     private static final int MAX_MONTHS = 60;
     private static final int MAX_CATEGORIES = 15;
 
@@ -72,9 +74,7 @@ public record Totals(
             category = rows.firstCategory("count(*) FILTER (WHERE c !~ '[0-9]{3}$') > count(*) / 2")
                     .or(() -> rows.categories().stream().findFirst());
         }
-        String value = number.map(field ->
-                        "CASE WHEN " + field.coordinate() + " IS NOT NULL THEN " + field.term() + "::numeric END")
-                .orElse("1");
+        String value = number.map(Field::exact).orElse("1");
         Optional<String> monthOfRow = rows.calendar().map(Totals::month);
         Optional<Bars> months = monthOfRow.isEmpty()
                 ? Optional.empty()
@@ -100,7 +100,15 @@ public record Totals(
                                 + ") GROUP BY 1 ORDER BY abs(sum(" + value + ")) DESC NULLS LAST, 1 LIMIT "
                                 + MAX_CATEGORIES,
                         chosen);
-        return new Totals(rows.numbers(), number, rows.categories(), category, chosen, months, groups);
+        return new Totals(
+                rows.numbers(),
+                number,
+                rows.categories(),
+                category,
+                chosen,
+                months,
+                groups,
+                rows.mixedUnits(number.map(Field::name).stream().toList(), "true"));
     }
 
     private static String month(Field field) {

@@ -7,6 +7,8 @@ import io.landfall.bot.totals.FileTotals;
 import io.landfall.bot.totals.KeptFileTotals;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.total.UnitTotals;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,8 +105,17 @@ public final class ReceiptWriter {
         UnaryOperator<String> titles = datasets.columnTitles(file.file().dataset());
         sums.sums()
                 .forEach(sum -> lines.add(new Receipt.Line(
-                        texts.get("receipt.total", titles.apply(sum.getKey())), texts.number(sum.getValue()))));
+                        texts.get("receipt.total", titles.apply(sum.getKey())),
+                        total(sum.getValue(), sums.units().getOrDefault(sum.getKey(), UnitTotals.NONE), texts))));
         return lines;
+    }
+
+    private static String total(BigDecimal sum, UnitTotals units, Texts texts) {
+        return units.isMixed()
+                ? units.parts().stream()
+                        .map(part -> texts.number(part.total()) + " " + texts.said(part.unit()))
+                        .collect(Collectors.joining("; "))
+                : texts.number(sum);
     }
 
     private static String sentence(String text) {

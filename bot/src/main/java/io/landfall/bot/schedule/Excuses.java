@@ -10,6 +10,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.schedule.DeliveryRules;
+import io.landfall.contract.sender.ExcusedPeriods;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +19,7 @@ import java.util.Set;
 public final class Excuses implements OwnCommands.Handler {
 
     /** In place of a sender's name: all files of the period. */
-    static final String ALL = "";
+    static final String ALL = ExcusedPeriods.ALL;
 
     private static final int MAX_PERIODS = 1_000;
 
@@ -54,6 +55,7 @@ public final class Excuses implements OwnCommands.Handler {
         if (rules.every().between(from, to) >= MAX_PERIODS) {
             return refused(Message.of("sender.many-periods").with("max", MAX_PERIODS));
         }
+        transaction.afterCommit(datasets.changes()::raise);
         Message who = sender.equals(ALL) ? Message.of("sender.all") : Message.text(sender);
         if (request.find(Argument.UNDO).orElse(false)) {
             int removed = transaction.update(

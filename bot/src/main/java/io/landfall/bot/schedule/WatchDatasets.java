@@ -10,7 +10,7 @@ import io.landfall.bot.totals.KeptTotals;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.form.saved.FormStore;
-import io.landfall.contract.ledger.LedgerFiles;
+import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
 import java.io.IOException;
@@ -39,6 +39,7 @@ public final class WatchDatasets {
     private final Moments moments = new Moments();
     private final AutomaticReports reports;
     private final MissingFiles missing;
+    private final CopyExcuses excuses;
     private final Clock clock;
     private int set;
     private List<DatasetContract> contracts = List.of();
@@ -47,7 +48,7 @@ public final class WatchDatasets {
     public WatchDatasets(
             Database database,
             Datasets known,
-            LedgerFiles hdfs,
+            WebHdfsFiles hdfs,
             KeptTotals totals,
             Runnable onChange,
             OutgoingEvents events,
@@ -61,6 +62,7 @@ public final class WatchDatasets {
         this.senders = new NewSenders(events, moments);
         this.reports = new AutomaticReports(events, files, moments);
         this.missing = new MissingFiles(events, files, totals, reports, moments);
+        this.excuses = new CopyExcuses(hdfs.hdfs());
         this.clock = clock;
     }
 
@@ -76,6 +78,7 @@ public final class WatchDatasets {
                     Contacts.forgetOthers(transaction, contract);
                     missing.look(transaction, contract, now);
                     reports.changed(transaction, contract, now);
+                    excuses.update(transaction, contract.dataset());
                 });
             } catch (RuntimeException e) {
                 if (e instanceof DatabaseException failure && !failure.isRefusal()) {

@@ -1,6 +1,7 @@
 package io.landfall.bot.totals;
 
 import io.landfall.bot.database.Transaction;
+import io.landfall.contract.total.UnitTotals;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -16,10 +17,16 @@ import java.util.stream.Collectors;
  * @param arrivals of the cells that were delivered
  * @param byDates whether periods go by the dates in the rows; otherwise by the arrival of the files
  * @param hasSums whether a column was added up
+ * @param units the currencies or units in that column
  * @param newestSeal of the files that are included
  */
 public record SenderTotals(
-        Map<Key, Sum> cells, Map<Key, Arrival> arrivals, boolean byDates, boolean hasSums, Instant newestSeal) {
+        Map<Key, Sum> cells,
+        Map<Key, Arrival> arrivals,
+        boolean byDates,
+        boolean hasSums,
+        UnitTotals units,
+        Instant newestSeal) {
 
     /** The period of rows without a date. */
     public static final LocalDate UNDATED = LocalDate.MIN;

@@ -8,6 +8,8 @@ import io.landfall.contract.dataset.PublishRules;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.schedule.DeliveryRules;
 import io.landfall.contract.sender.Senders;
+import io.landfall.contract.total.UnitColumns;
+import io.landfall.contract.total.UnitTotals;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -109,6 +111,7 @@ final class TotalsQuery {
                 bot.query(COUNTED.formatted(periodOfArrival()), TotalsQuery::cell, contract.dataset()),
                 false,
                 false,
+                UnitTotals.NONE,
                 version);
     }
 
@@ -132,6 +135,19 @@ final class TotalsQuery {
         return values(rows, table, column, type -> NUMBERS.contains(type) ? "::numeric" : "");
     }
 
+    private UnitTotals units(Transaction rows, String table, String column, String condition) {
+        return UnitColumns.of(contract, column)
+                .flatMap(unit -> values(rows, table, unit.name(), type -> "::text"))
+                .flatMap(unit -> number(rows, table, column)
+                        .map(number -> UnitsQuery.sql(
+                                unit,
+                                number,
+                                "landfall." + quoted(table) + " r join landfall.files using (_file) where "
+                                        + condition)))
+                .map(sql -> UnitTotals.of(rows.query(sql, UnitsQuery::read)))
+                .orElse(UnitTotals.NONE);
+    }
+
     private static String quoted(String table) {
         return '"' + table.replace("\"", "\"\"") + '"';
     }
@@ -153,6 +169,8 @@ final class TotalsQuery {
         String sums = columns.stream()
                 .map(column -> ", sum(" + number(rows, table, column).orElse("null::numeric") + ")")
                 .collect(Collectors.joining());
+        Map<String, UnitTotals> units = columns.stream()
+                .collect(Collectors.toMap(column -> column, column -> units(rows, table, column, "_file = " + file)));
         String sql = "select count(*), min(%1$s)::date, max(%1$s)::date%2$s from landfall.%3$s r where _file = ?"
                 .formatted(time(rows, table).orElse("null::date"), sums, quoted(table));
         return rows.first(
@@ -168,7 +186,8 @@ final class TotalsQuery {
                             row.getLong(1),
                             Optional.ofNullable(row.getObject(2, LocalDate.class)),
                             Optional.ofNullable(row.getObject(3, LocalDate.class)),
-                            found);
+                            found,
+                            units);
                 },
                 file);
     }
@@ -181,6 +200,7 @@ final class TotalsQuery {
                     Map.of(),
                     contract.overview().time().isPresent(),
                     total.isPresent(),
+                    UnitTotals.NONE,
                     version.newestSeal());
         }
         Optional<String> time = time(rows, table.get());
@@ -188,7 +208,11 @@ final class TotalsQuery {
         String sql = PUBLISHED.formatted(
                 time.map(this::period).orElse(periodOfArrival()), number.orElse("0"), quoted(table.get()));
         return totals(
-                rows.query(sql, TotalsQuery::cell, Senders.PARAMETER), time.isPresent(), number.isPresent(), version);
+                rows.query(sql, TotalsQuery::cell, Senders.PARAMETER),
+                time.isPresent(),
+                number.isPresent(),
+                total.map(column -> units(rows, table.get(), column, "true")).orElse(UnitTotals.NONE),
+                version);
     }
 
     /**
@@ -252,7 +276,8 @@ final class TotalsQuery {
                                 .orElse(List.of())));
     }
 
-    private static SenderTotals totals(List<Cell> cells, boolean byDates, boolean hasSums, Version version) {
+    private static SenderTotals totals(
+            List<Cell> cells, boolean byDates, boolean hasSums, UnitTotals units, Version version) {
         return new SenderTotals(
                 cells.stream().collect(Collectors.toMap(Cell::key, Cell::sum)),
                 cells.stream()
@@ -260,6 +285,7 @@ final class TotalsQuery {
                         .collect(Collectors.toMap(Cell::key, Cell::arrival)),
                 byDates,
                 hasSums,
+                units,
                 version.newestSeal());
     }
 }

@@ -45,10 +45,19 @@ public final class SummedHeaders {
 
     /** Whether it names an amount or a quantity; the unit may follow it. */
     public static boolean isSummed(String header) {
+        return rank(header) < SUMMED.size() && !isNeverSummed(header);
+    }
+
+    /** Whether it names a price, a ratio, a reading, a stock or a code. An unknown word is neither this nor {@link #isSummed}. */
+    public static boolean isNeverSummed(String header) {
         String words = spaced(header);
-        return rank(header) < SUMMED.size()
-                && !RATIO.matcher(words).find()
-                && (SURE.matcher(words).find() || !NOT_SUMMED.matcher(words).find());
+        return RATIO.matcher(words).find()
+                || (!SURE.matcher(words).find() && NOT_SUMMED.matcher(words).find());
+    }
+
+    /** Whether it names a quantity rather than money. */
+    public static boolean isQuantity(String header) {
+        return SUMMED.get(SUMMED.size() - 1).matcher(spaced(header)).find();
     }
 
     /** Whether it names a code or a serial number, of which not even a mean makes sense. */
@@ -63,7 +72,8 @@ public final class SummedHeaders {
                 SUMMED.stream().takeWhile(kind -> !kind.matcher(words).find()).count();
     }
 
-    private static String spaced(String header) {
+    /** With spaces between the words of {@code unit_price} and {@code unitPrice}. */
+    public static String spaced(String header) {
         return BETWEEN_WORDS.matcher(header).replaceAll(" ").strip();
     }
 }

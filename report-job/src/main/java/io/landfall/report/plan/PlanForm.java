@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.FormArchive;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.total.UnitColumns;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Month;
@@ -45,7 +46,7 @@ public final class PlanForm {
         files.put("form.yaml", yaml().getBytes(StandardCharsets.UTF_8));
         files.put(
                 "template.docx",
-                new PlanTemplate(plan, figures)
+                new PlanTemplate(plan, figures, !withUnits().isEmpty())
                         .write(
                                 plain(plan.title()),
                                 Stream.concat(
@@ -81,7 +82,21 @@ public final class PlanForm {
                                     ? "WHERE key1 IS NOT NULL ORDER BY key1"
                                     : "ORDER BY " + plan.order(1) + " LIMIT " + ReportPlan.MAX_DRAWN));
         }
+        if (!withUnits().isEmpty()) {
+            queries.put(
+                    "mixed",
+                    "SELECT remark FROM mixed_units WHERE column_name IN ('" + String.join("', '", withUnits()) + "')");
+        }
         return queries;
+    }
+
+    /** The columns of figures whose rows give their currency or unit. */
+    private List<String> withUnits() {
+        return plan.figures().stream()
+                .map(ReportPlan.Figure::column)
+                .filter(column -> UnitColumns.of(contract, column).isPresent())
+                .distinct()
+                .toList();
     }
 
     private String grouped() {

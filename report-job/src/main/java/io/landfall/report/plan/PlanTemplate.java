@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
+import org.apache.xmlbeans.XmlCursor;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTRow;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTTbl;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTTc;
@@ -31,8 +32,10 @@ final class PlanTemplate {
     private final List<String> figures;
     private final int groups;
     private final int figureWidth;
+    private final boolean mayMixUnits;
 
-    PlanTemplate(ReportPlan plan, List<String> figures) {
+    PlanTemplate(ReportPlan plan, List<String> figures, boolean mayMixUnits) {
+        this.mayMixUnits = mayMixUnits;
         this.plan = plan;
         this.figures = figures;
         this.groups = plan.groups().size();
@@ -50,6 +53,13 @@ final class PlanTemplate {
                         .filter(paragraph -> paragraph.getText().startsWith("{{chart."))
                         .findFirst()
                         .orElseThrow()));
+            }
+            if (mayMixUnits) {
+                for (String mark : List.of("{{#mixed}}", "{{mixed.remark}}", "{{/mixed}}")) {
+                    try (XmlCursor table = document.getTableArray(0).getCTTbl().newCursor()) {
+                        document.insertNewParagraph(table).createRun().setText(mark);
+                    }
+                }
             }
             fill(document.getTableArray(0).getCTTbl(), headers);
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();

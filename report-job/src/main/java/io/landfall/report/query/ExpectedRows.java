@@ -4,6 +4,7 @@ import io.landfall.contract.schedule.ArrivedFile;
 import io.landfall.contract.schedule.Delivery;
 import io.landfall.contract.schedule.DeliveryRules;
 import io.landfall.contract.schedule.ExpectedFiles;
+import io.landfall.contract.sender.ExcusedPeriods;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -36,7 +37,7 @@ final class ExpectedRows {
     }
 
     /** The rows for some days, the oldest delivery first. Nothing was expected before the first file came. */
-    List<Row> of(LocalDate from, LocalDate to) {
+    List<Row> of(LocalDate from, LocalDate to, ExcusedPeriods excused) {
         List<Instant> times = arrivals.stream()
                 .map(ArrivedFile::at)
                 .filter(at -> at.isAfter(Instant.EPOCH))
@@ -54,7 +55,11 @@ final class ExpectedRows {
             LocalDate counted = hasTime ? delivery.from() : day(delivery.due());
             if (!counted.isBefore(from) && !counted.isAfter(to)) {
                 for (ExpectedFiles files : rules.files()) {
-                    rows.add(row(files, delivery, newest));
+                    Row row = row(files, delivery, newest);
+                    if (!"missing".equals(row.get(row.size() - 1))
+                            || !excused.covers(ExcusedPeriods.ALL, delivery.from())) {
+                        rows.add(row);
+                    }
                 }
             }
         }

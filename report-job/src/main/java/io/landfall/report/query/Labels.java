@@ -2,6 +2,7 @@ package io.landfall.report.query;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.SummedHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +16,14 @@ import org.apache.spark.sql.RowFactory;
 /** What a report calls the columns of its dataset, in its language: the table {@code column_labels}. */
 final class Labels {
     static final String COLUMNS =
-            "column_name STRING, roles ARRAY<STRING>, channel_no INT, label STRING, unit STRING, label_and_unit STRING";
+            "column_name STRING, roles ARRAY<STRING>, channel_no INT, label STRING, unit STRING, label_and_unit STRING, adds_up BOOLEAN";
 
     private static final Pattern WITH_UNIT = Pattern.compile("(.*\\S)\\s*[(\\[]([^()\\[\\]]{1,16})[)\\]]");
     private static final Predicate<String> IS_CYRILLIC =
             Pattern.compile("\\p{IsCyrillic}").asPredicate();
+
+    private static final Pattern UNIT_OF_READINGS =
+            Pattern.compile(".*[/°%].*|rpm|bar|бар|[hkM]?Pa|[гкМ]?Па|[NН][·. ]?[mм]|Hz|Гц|[VВAА]|deg|град");
 
     private final ReportSource source;
 
@@ -57,6 +61,13 @@ final class Labels {
                 && (!contract.preprocess().isEmpty() || contract.sql().isPresent());
     }
 
+    /** Unless the contract says so, prices, ratios and readings don't. */
+    private boolean addsUp(Column column) {
+        return source.contract().overview().sums().contains(column.name())
+                || !(SummedHeaders.isNeverSummed(column.title())
+                        || UNIT_OF_READINGS.matcher(column.unit().orElse("")).matches());
+    }
+
     List<Row> rows() {
         List<Column> channels = source.channels();
         List<Row> rows = new ArrayList<>();
@@ -74,7 +85,8 @@ final class Labels {
                     channel < 0 ? null : channel + 1,
                     label.title(),
                     label.unit(),
-                    label.whole()));
+                    label.whole(),
+                    addsUp(column)));
         }
         return rows;
     }

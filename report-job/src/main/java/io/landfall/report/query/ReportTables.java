@@ -24,9 +24,11 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.schedule.ArrivedFile;
 import io.landfall.contract.schedule.DeliveryRules;
+import io.landfall.contract.sender.ExcusedPeriods;
 import io.landfall.report.curated.CuratedRows;
 import io.landfall.report.curated.StoredRows;
 import io.landfall.report.ledger.CountingFiles;
+import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.query.ReportRows.Omitted;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -108,9 +110,19 @@ final class ReportTables {
 
     private TotalTables totals() {
         if (totals == null) {
-            totals = new TotalTables(spark, source, rows(), () -> expected().collectAsList());
+            totals = new TotalTables(spark, source, rows(), () -> expected().collectAsList(), this::excused);
         }
         return totals;
+    }
+
+    private ExcusedPeriods excused() {
+        String path = ExcusedPeriods.path(source.contract().dataset());
+        try {
+            return ExcusedPeriods.of(
+                    new HadoopFiles(root.getFileSystem(spark.sparkContext().hadoopConfiguration()), root).read(path));
+        } catch (IOException e) {
+            throw new UncheckedIOException(path + " can't be read", e);
+        }
     }
 
     private ReportRows rows() {
@@ -290,7 +302,7 @@ final class ReportTables {
             List<ArrivedFile> arrivals = new CountingFiles(files, root).arrivals(all);
             return table(
                     ExpectedRows.COLUMNS,
-                    new ExpectedRows(rules.get(), arrivals, source.hasTime()).of(days.get(0), days.get(1)));
+                    new ExpectedRows(rules.get(), arrivals, source.hasTime()).of(days.get(0), days.get(1), excused()));
         } catch (IOException e) {
             throw new UncheckedIOException("the ledger can't be read", e);
         }

@@ -8,6 +8,8 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.schedule.Delivery;
 import io.landfall.contract.schedule.DeliveryRules;
+import io.landfall.contract.schedule.ExpectedFiles;
+import io.landfall.contract.sender.ExcusedPeriods;
 import io.landfall.report.query.SummedRows.Cell;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -110,15 +112,18 @@ final class SourceTables {
     }
 
     /** Takes the rows of the table {@code expected}, which only contracts with files that are expected by name need. */
-    List<Row> warnings(Supplier<List<Row>> expected) {
-        Stream<Message> named = rules.files().isEmpty()
+    List<Row> warnings(Supplier<List<Row>> expected, Supplier<ExcusedPeriods> excused) {
+        // As on the dataset's page, senders take the place of the one file of any name that is expected by default.
+        boolean isOnlyBySenders = !source.contract().senders().expected().isEmpty()
+                && rules.files().equals(List.of(ExpectedFiles.ANY));
+        Stream<Message> named = rules.files().isEmpty() || isOnlyBySenders
                 ? Stream.empty()
                 : expected.get().stream()
                         .filter(row -> "missing".equals(row.getAs("state")))
                         .map(row -> Message.of("totals.missing-file").with("file", row.<String>getAs("name")));
         Predicate<FileRef> isChosen = source.extent().chooses();
         return Stream.of(
-                        warnings("missing", Stream.concat(missingSenders(), named)),
+                        warnings("missing", Stream.concat(absentSenders(excused, false), named)),
                         warnings(
                                 "failed",
                                 source.all().stream()
@@ -144,6 +149,11 @@ final class SourceTables {
                 .toList();
     }
 
+    /** The senders without a file for whom no one waits. */
+    List<Row> excused(Supplier<ExcusedPeriods> excused) {
+        return warnings("excused", absentSenders(excused, true)).toList();
+    }
+
     private Stream<Row> warnings(String kind, Stream<Message> remarks) {
         List<Message> all = remarks.toList();
         return (all.size() > MAX_LISTED
@@ -161,7 +171,7 @@ final class SourceTables {
     }
 
     /** Senders owe a file for each period of the report since the first delivery; without a last day, up to the last delivery. */
-    private Stream<Message> missingSenders() {
+    private Stream<Message> absentSenders(Supplier<ExcusedPeriods> excuses, boolean areExcused) {
         List<String> expected = source.contract().senders().expected();
         if (expected.isEmpty() || source.extent().files().isPresent()) {
             return Stream.empty();
@@ -186,6 +196,7 @@ final class SourceTables {
                 .filter(any -> source.hasTime())
                 .filter(delivered.firstKey()::isBefore)
                 .orElse(delivered.firstKey());
+        ExcusedPeriods excused = excuses.get();
         return Stream.iterate(
                         rules.on(last),
                         period -> !period.to().isBefore(first),
@@ -195,13 +206,19 @@ final class SourceTables {
                 .flatMap(period -> {
                     Set<String> present = delivered.getOrDefault(period.from(), Set.of());
                     String missing = expected.stream()
-                            .filter(sender -> !present.contains(sender))
+                            .filter(sender ->
+                                    !present.contains(sender) && excused.covers(sender, period.from()) == areExcused)
                             .collect(Collectors.joining(", "));
                     return missing.isEmpty()
                             ? Stream.empty()
-                            : Stream.of(Message.of("totals.missing")
-                                    .with("senders", missing)
-                                    .with("period", name(period)));
+                            : Stream.of(
+                                    areExcused
+                                            ? Message.of("totals.excused")
+                                                    .with("senders", missing)
+                                                    .with("period", name(period))
+                                            : Message.of("totals.missing")
+                                                    .with("senders", missing)
+                                                    .with("period", name(period)));
                 });
     }
 

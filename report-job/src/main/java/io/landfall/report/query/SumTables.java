@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.message.Message;
 import io.landfall.report.query.SummedRows.Cell;
 import io.landfall.report.query.SummedRows.Group;
+import io.landfall.report.query.SummedRows.Measure;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.LocalDate;
@@ -35,7 +36,7 @@ final class SumTables {
     static final String COLUMNS =
             "sum_no INT, digits INT, name STRING, sender STRING, number BIGINT, total DECIMAL(38,12), share DECIMAL(38,6), previous DECIMAL(38,12), change DECIMAL(38,6)";
     static final String ABOUT_COLUMNS =
-            "category STRING, item STRING, previous_from DATE, previous_to DATE, has_dates BOOLEAN, has_sums BOOLEAN";
+            "category STRING, item STRING, previous_from DATE, previous_to DATE, has_dates BOOLEAN, has_sums BOOLEAN, number BIGINT";
     static final String LARGEST_COLUMNS =
             "sum_no INT, digits INT, day DATE, name STRING, origin STRING, total DECIMAL(38,12)";
     static final String AVERAGE_COLUMNS =
@@ -44,7 +45,6 @@ final class SumTables {
     private static final int MAX_CATEGORIES = 30;
     private static final int MAX_LARGEST = 10;
     private static final int MAX_AVERAGES = 20;
-    private static final int MAX_DIGITS = 6;
     private static final int MAX_DAYS = 31;
     /** So many of the columns that add up have tables of their own. */
     private static final int MAX_DETAILED = 6;
@@ -60,21 +60,21 @@ final class SumTables {
         this.source = source;
         this.rows = rows;
         this.all = group("", rows.cells());
-        this.digits = IntStream.range(0, rows.measures())
-                .map(i -> rows.columns().isEmpty()
+        this.digits = IntStream.range(0, rows.totals())
+                .map(i -> rows.measures().isEmpty()
                         ? 0
                         : digits(
-                                rows.columns().get(i),
+                                rows.measures().get(i),
                                 rows.cells().stream().map(cell -> cell.sums().total(i))))
                 .toArray();
     }
 
     /** Floating-point numbers get as many decimals as their values need, but never one: they may be money. */
-    private int digits(Column column, Stream<BigDecimal> values) {
-        if (rows.type(column) instanceof DecimalType decimal) {
+    private int digits(Measure measure, Stream<BigDecimal> values) {
+        if (rows.type(measure.column()) instanceof DecimalType decimal) {
             return decimal.scale();
         }
-        int needed = values.mapToInt(value -> value.setScale(MAX_DIGITS, RoundingMode.HALF_UP)
+        int needed = values.mapToInt(value -> value.setScale(SummedRows.MAX_DIGITS, RoundingMode.HALF_UP)
                         .stripTrailingZeros()
                         .scale())
                 .reduce(0, Math::max);
@@ -82,14 +82,14 @@ final class SumTables {
     }
 
     List<Row> totals() {
-        return IntStream.range(0, rows.measures())
+        return IntStream.range(0, rows.totals())
                 .mapToObj(i -> row(
                         i,
                         "",
                         new Group(
-                                rows.columns().isEmpty()
+                                rows.measures().isEmpty()
                                         ? said(Message.of("totals.rows"))
-                                        : title(rows.columns().get(i)),
+                                        : title(rows.measures().get(i)),
                                 all.now(),
                                 all.before())))
                 .toList();
@@ -106,7 +106,8 @@ final class SumTables {
                         .map(first -> first.minusDays(1))
                         .orElse(null),
                 rows.cells().stream().anyMatch(cell -> cell.day().isPresent()),
-                !rows.columns().isEmpty()));
+                !rows.measures().isEmpty(),
+                all.now().rows()));
     }
 
     List<Row> byMonth() {
@@ -158,7 +159,7 @@ final class SumTables {
     }
 
     List<Row> largest() {
-        if (rows.columns().isEmpty() || all.now().rows() <= MAX_LARGEST) {
+        if (rows.measures().isEmpty() || all.now().rows() <= MAX_LARGEST) {
             return List.of();
         }
         Map<String, String> origins = source.sealed().stream()
@@ -187,11 +188,12 @@ final class SumTables {
     }
 
     List<Row> averages() {
-        List<Column> numbers = OverviewColumns.numbers(source.contract().columns()).stream()
-                .filter(column -> !rows.columns().contains(column)
+        List<Measure> numbers = OverviewColumns.numbers(source.contract().columns()).stream()
+                .filter(column -> !source.contract().overview().sums().contains(column.name())
                         && !describing().contains(column)
                         && !SummedHeaders.isCode(column.title()))
                 .filter(column -> rows.stored(column.name()).isPresent())
+                .flatMap(rows::byUnit)
                 .limit(MAX_AVERAGES)
                 .toList();
         if (numbers.isEmpty()) {
@@ -261,13 +263,15 @@ final class SumTables {
     private List<Row> ranked(List<Group> groups, int limit) {
         return detailed()
                 .flatMap(i -> {
-                    List<Group> shown = new ArrayList<>(groups.stream()
+                    List<Group> own =
+                            groups.stream().filter(group -> belongs(group, i)).toList();
+                    List<Group> shown = new ArrayList<>(own.stream()
                             .sorted(Comparator.comparing((Group group) ->
                                             group.now().total(i).abs())
                                     .reversed())
                             .limit(limit)
                             .toList());
-                    if (groups.size() > limit) {
+                    if (own.size() > limit) {
                         shown.add(new Group(
                                 said(Message.of("totals.others")),
                                 shown.stream().map(Group::now).reduce(all.now(), Sums::minus),
@@ -280,12 +284,19 @@ final class SumTables {
 
     private List<Row> table(String sender, List<Group> groups) {
         return detailed()
-                .flatMap(i -> groups.stream().map(group -> row(i, sender, group)))
+                .flatMap(i -> groups.stream()
+                        .filter(group -> sender.isEmpty() || belongs(group, i))
+                        .map(group -> row(i, sender, group)))
                 .toList();
     }
 
+    /** A group may have no rows of a total's currency or unit. */
+    private boolean belongs(Group group, int total) {
+        return rows.rowsOf(group.now(), total) + rows.rowsOf(group.before(), total) > 0;
+    }
+
     private Stream<Integer> detailed() {
-        return IntStream.range(0, Math.min(MAX_DETAILED, rows.measures())).boxed();
+        return IntStream.range(0, Math.min(MAX_DETAILED, rows.totals())).boxed();
     }
 
     private Row row(int column, String sender, Group group) {
@@ -296,15 +307,22 @@ final class SumTables {
                 digits[column],
                 group.name(),
                 sender,
-                group.now().rows(),
+                rows.rowsOf(group.now(), column),
                 total,
                 percent(total, all.now().total(column)),
-                group.before().rows() == 0 ? null : before,
+                rows.rowsOf(group.before(), column) == 0 ? null : before,
                 percent(total.subtract(before), before.abs()));
     }
 
     private static @Nullable BigDecimal percent(BigDecimal part, BigDecimal whole) {
-        return whole.signum() == 0 ? null : part.movePointRight(2).divide(whole, MAX_DIGITS, RoundingMode.DOWN);
+        return whole.signum() == 0
+                ? null
+                : part.movePointRight(2).divide(whole, SummedRows.MAX_DIGITS, RoundingMode.DOWN);
+    }
+
+    private String title(Measure measure) {
+        return title(measure.column())
+                + measure.unit().map(unit -> ", " + said(unit)).orElse("");
     }
 
     private String title(Column column) {

@@ -17,9 +17,13 @@ import static org.apache.spark.sql.functions.when;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFile;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.total.UnitColumns;
+import io.landfall.contract.total.UnitTotals;
 import io.landfall.report.curated.CuratedRows;
 import io.landfall.report.curated.TimeColumn;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
@@ -38,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds up the rows of a report and of the period before it. One pass over them serves all totals by time, file and sender. */
 final class SummedRows {
+    /** Decimals that are shown of floating-point numbers. */
+    static final int MAX_DIGITS = 6;
+
     private static final int MAX_CATEGORIES = 5_000;
 
     private final ReportSource source;
@@ -48,6 +55,11 @@ final class SummedRows {
     private final Optional<LocalDate> from;
     private final Optional<LocalDate> to;
     private @Nullable List<Cell> cells;
+    private @Nullable List<Cell> cellsOfAllDays;
+    private @Nullable List<Measure> measures;
+
+    /** A column of numbers; if its rows give their currency or unit, those of one unit. */
+    record Measure(Column column, Optional<Message> unit, org.apache.spark.sql.Column includes) {}
 
     /** The rows of one file and day. The sender is empty if it is not known. */
     record Cell(String fileId, String sender, Optional<LocalDate> day, Sums sums) {}
@@ -81,13 +93,82 @@ final class SummedRows {
                 : Optional.empty();
     }
 
-    /** The columns that add up. Without any, {@link Sums} have one total: the number of rows. */
-    List<Column> columns() {
-        return columns;
+    /** What is added up. Without any, {@link Sums} have one total: the number of rows. */
+    List<Measure> measures() {
+        if (measures == null) {
+            measures = columns.stream().flatMap(this::byUnit).toList();
+        }
+        return measures;
     }
 
-    int measures() {
-        return Math.max(1, columns.size());
+    /** How many totals {@link Sums} have. */
+    int totals() {
+        return Math.max(1, measures().size());
+    }
+
+    /** How many rows of a group belong to a total. */
+    long rowsOf(Sums sums, int total) {
+        return isSplit() ? sums.total(totals() + total).longValue() : sums.rows();
+    }
+
+    /** If so, the totals of {@link Sums} are followed by the number of rows of each. */
+    private boolean isSplit() {
+        return measures().size() > columns.size();
+    }
+
+    private int width() {
+        return isSplit() ? 2 * totals() : totals();
+    }
+
+    Stream<Measure> byUnit(Column number) {
+        UnitTotals units = units(number, firstRead());
+        if (units.isMixed()) {
+            org.apache.spark.sql.Column unit = unit(number).orElseThrow();
+            return units.parts().stream()
+                    .map(part -> new Measure(
+                            number,
+                            Optional.of(part.unit()),
+                            unit.isin(part.spellings().toArray())));
+        }
+        return Stream.of(new Measure(
+                number,
+                units.parts().stream()
+                        .filter(part -> !part.spellings().contains(""))
+                        .map(UnitTotals.Part::unit)
+                        .findFirst(),
+                lit(true)));
+    }
+
+    /** The units of a column in the rows of the report. */
+    UnitTotals countedUnits(Column number) {
+        return units(number, from);
+    }
+
+    private UnitTotals units(Column number, Optional<LocalDate> first) {
+        return unit(number)
+                .map(unit -> UnitTotals.of(since(first)
+                        .filter(exact(number).isNotNull())
+                        .groupBy(unit)
+                        .agg(sum(exact(number)))
+                        .limit(UnitTotals.MAX_UNITS + 1)
+                        .collectAsList()
+                        .stream()
+                        .map(row -> Map.entry(
+                                row.getString(0),
+                                type(number) instanceof DecimalType
+                                        ? row.getDecimal(1)
+                                        : row.getDecimal(1)
+                                                .setScale(MAX_DIGITS, RoundingMode.HALF_UP)
+                                                .stripTrailingZeros()))
+                        .toList()))
+                .orElse(UnitTotals.NONE);
+    }
+
+    private Optional<org.apache.spark.sql.Column> unit(Column number) {
+        return stored(number.name())
+                .flatMap(any -> UnitColumns.of(source.contract(), number.name()))
+                .flatMap(unit -> stored(unit.name()))
+                .map(unit -> coalesce(col(unit.name()).cast("string"), lit("")));
     }
 
     Optional<Column> category() {
@@ -142,7 +223,10 @@ final class SummedRows {
     }
 
     List<Cell> cellsOfAllDays() {
-        return from.isEmpty() && to.isEmpty() ? cells() : cellsOf(rows);
+        if (cellsOfAllDays == null) {
+            cellsOfAllDays = from.isEmpty() && to.isEmpty() ? cells() : cellsOf(rows);
+        }
+        return cellsOfAllDays;
     }
 
     private List<Cell> cellsOf(Dataset<Row> some) {
@@ -155,7 +239,7 @@ final class SummedRows {
                         row.getString(0),
                         sender(row.getString(0)),
                         Optional.ofNullable(row.getLocalDate(1)),
-                        Sums.of(row, 2, measures())))
+                        Sums.of(row, 2, width())))
                 .toList();
     }
 
@@ -180,14 +264,13 @@ final class SummedRows {
                 .limit(MAX_CATEGORIES)
                 .collectAsList()
                 .stream()
-                .map(row -> new Group(
-                        row.getString(0), Sums.of(row, 1, measures()), Sums.of(row, 2 + measures(), measures())))
+                .map(row -> new Group(row.getString(0), Sums.of(row, 1, width()), Sums.of(row, 2 + width(), width())))
                 .toList();
     }
 
-    /** File, day, description and value of the rows in which the first of the {@link #columns} is farthest from zero. */
+    /** File, day, description and value of the rows in which the first of the {@link #measures} is farthest from zero. */
     List<Row> largest(List<Column> describing, int limit) {
-        org.apache.spark.sql.Column value = exact(columns.get(0));
+        org.apache.spark.sql.Column value = value(measures().get(0));
         return since(from)
                 .filter(value.isNotNull())
                 .select(
@@ -207,10 +290,10 @@ final class SummedRows {
     }
 
     /** Lowest value, mean and highest value of each column, one after the other. */
-    Row ranges(List<Column> numbers) {
+    Row ranges(List<Measure> numbers) {
         return since(from)
                 .select(numbers.stream()
-                        .map(this::exact)
+                        .map(this::value)
                         .flatMap(value -> Stream.of(min(value), avg(value), max(value)))
                         .toArray(org.apache.spark.sql.Column[]::new))
                 .first();
@@ -223,10 +306,17 @@ final class SummedRows {
     }
 
     private Stream<org.apache.spark.sql.Column> sums(org.apache.spark.sql.Column condition) {
-        return (columns.isEmpty()
-                        ? Stream.of(lit(BigDecimal.ONE))
-                        : columns.stream().map(this::exact))
-                .map(value -> sum(when(condition, value)));
+        Stream<org.apache.spark.sql.Column> values = columns.isEmpty()
+                ? Stream.of(lit(BigDecimal.ONE))
+                : measures().stream().map(this::value);
+        Stream<org.apache.spark.sql.Column> ones = isSplit()
+                ? measures().stream().map(measure -> when(measure.includes(), lit(BigDecimal.ONE)))
+                : Stream.empty();
+        return Stream.concat(values, ones).map(value -> sum(when(condition, value)));
+    }
+
+    private org.apache.spark.sql.Column value(Measure measure) {
+        return when(measure.includes(), exact(measure.column()));
     }
 
     /** Sums of decimals do not depend on the order of the rows, and those of integers don't overflow. */

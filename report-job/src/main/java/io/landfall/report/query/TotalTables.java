@@ -1,5 +1,7 @@
 package io.landfall.report.query;
 
+import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.sender.ExcusedPeriods;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -24,19 +26,28 @@ final class TotalTables {
             "averages",
             "sources",
             "warnings",
+            "excused",
+            "mixed_units",
             "file_senders");
 
     private final SparkSession spark;
     private final ReportSource source;
     private final SummedRows rows;
     private final Supplier<List<Row>> expected;
+    private final Supplier<ExcusedPeriods> excused;
     private @Nullable SumTables sums;
 
-    TotalTables(SparkSession spark, ReportSource source, ReportRows rows, Supplier<List<Row>> expected) {
+    TotalTables(
+            SparkSession spark,
+            ReportSource source,
+            ReportRows rows,
+            Supplier<List<Row>> expected,
+            Supplier<ExcusedPeriods> excused) {
         this.spark = spark;
         this.source = source;
         this.rows = new SummedRows(source, rows.ofAllDays());
         this.expected = expected;
+        this.excused = excused;
     }
 
     /** The table with one of the {@link #NAMES}. */
@@ -52,7 +63,10 @@ final class TotalTables {
             case "largest_rows" -> table(SumTables.LARGEST_COLUMNS, sums().largest());
             case "averages" -> table(SumTables.AVERAGE_COLUMNS, sums().averages());
             case "sources" -> table(SourceTables.COLUMNS, new SourceTables(source, rows).files());
-            case "warnings" -> table(SourceTables.WARNING_COLUMNS, new SourceTables(source, rows).warnings(expected));
+            case "warnings" ->
+                table(SourceTables.WARNING_COLUMNS, new SourceTables(source, rows).warnings(expected, excused));
+            case "excused" -> table(SourceTables.WARNING_COLUMNS, new SourceTables(source, rows).excused(excused));
+            case "mixed_units" -> table("column_name STRING, remark STRING", mixedUnits());
             case "file_senders" ->
                 table(
                         "_file_id STRING, _sender STRING",
@@ -67,6 +81,16 @@ final class TotalTables {
     /** Empty unless totals were read. */
     Optional<Coverage> coverage() {
         return sums == null ? Optional.empty() : rows.coverage();
+    }
+
+    private List<Row> mixedUnits() {
+        return OverviewColumns.numbers(source.contract().columns()).stream()
+                .flatMap(column -> rows
+                        .countedUnits(column)
+                        .warning(new Labels(source).of(column).title())
+                        .stream()
+                        .map(warning -> RowFactory.create(column.name(), warning.in(source.language()))))
+                .toList();
     }
 
     private SumTables sums() {

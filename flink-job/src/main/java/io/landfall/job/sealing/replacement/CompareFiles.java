@@ -6,6 +6,8 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.total.UnitColumns;
+import io.landfall.contract.total.UnitTotals;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.likeness.RowDifference;
 import io.landfall.engine.likeness.SketchRows;
@@ -17,9 +19,11 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Compares the stored rows of two files, within a limit for one unit, since other units wait meanwhile. */
 final class CompareFiles {
@@ -76,7 +80,10 @@ final class CompareFiles {
             if (contract.overview().sums().contains(names.get(i))
                     && isNumber(before, columns.get(i))
                     && isNumber(after, columns.get(i))) {
-                change(columns.get(i), sum(old, i), sum(now, i)).ifPresent(sums::add);
+                int unit = UnitColumns.of(contract, names.get(i))
+                        .map(columns::indexOf)
+                        .orElse(-1);
+                sums.addAll(changes(columns.get(i).title(), i, unit, old, now));
             }
         }
         return new Comparison(
@@ -133,12 +140,39 @@ final class CompareFiles {
                 .reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
-    private static Optional<Message> change(Column column, BigDecimal before, BigDecimal after) {
+    /** The change of a column's sum; if the rows give several currencies or units, that of each. */
+    private static List<Message> changes(
+            String title, int column, int unit, List<List<String>> old, List<List<String>> now) {
+        UnitTotals units = unit < 0
+                ? UnitTotals.NONE
+                : UnitTotals.of(Stream.concat(old.stream(), now.stream())
+                        .map(row -> Map.entry(row.get(unit), BigDecimal.ZERO))
+                        .distinct()
+                        .toList());
+        if (!units.isMixed()) {
+            return change(title, sum(old, column), sum(now, column)).stream().toList();
+        }
+        return units.parts().stream()
+                .flatMap(part -> {
+                    Function<List<List<String>>, BigDecimal> total = rows -> sum(
+                            rows.stream()
+                                    .filter(row -> part.spellings().contains(row.get(unit)))
+                                    .toList(),
+                            column);
+                    String written = part.spellings().get(0);
+                    return change(
+                            written.isEmpty() ? title : title + ", " + written, total.apply(old), total.apply(now))
+                            .stream();
+                })
+                .toList();
+    }
+
+    private static Optional<Message> change(String title, BigDecimal before, BigDecimal after) {
         BigDecimal change = after.subtract(before);
         return change.signum() == 0
                 ? Optional.empty()
                 : Optional.of(Message.of("replace.sum")
-                        .with("column", column.title())
+                        .with("column", title)
                         .with("before", before)
                         .with("after", after)
                         .with("sign", change.signum() > 0 ? "+" : "−")

@@ -1,0 +1,71 @@
+package io.landfall.contract.total;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.dataset.SummedHeaders;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Finds by their titles the columns that give the currency or the unit of a number in each row. */
+public final class UnitColumns {
+    private static final Pattern CURRENCY = Pattern.compile("(?iuU)\\b(currency|ccy|curr|валют[аы]|währung)\\b");
+    private static final Pattern UNIT = Pattern.compile(
+            "(?iuU)^(units?|ед\\.?|единица|еи|einheit)$|\\b(uo ?m|units? of measure\\w*|ед\\w*\\W*изм\\w*|mengeneinheit)\\b");
+    private static final Pattern OWN_UNIT = Pattern.compile(
+            "(?iuU)[\\p{Sc}%]|\\b(руб|рублях|rub|usd|eur|gbp|kzt|uah|cny|chf|шт|pcs|кг|kg|hours|часы|часов)\\b");
+    private static final Pattern PRICE =
+            Pattern.compile("(?iuU)\\b(price|tariff|cost|цена|тариф|стоимость|\\w*preis)\\b");
+    private static final Pattern MEASURED =
+            Pattern.compile("(?iuU)\\b(weight|volume|stock|reading|вес|масса|объ[её]м|показани[ея])\\b");
+
+    /** These are money beside a currency or a quantity, and otherwise quantities. */
+    private static final Pattern EITHER =
+            Pattern.compile("(?iuU)\\b(amount|total|value|balance|всего|приход|расход|остаток|значение)\\b");
+
+    private UnitColumns() {}
+
+    /** The nearest column of currencies for money, or of units for a quantity. Empty if the number has one unit for all rows. */
+    public static Optional<Column> of(DatasetContract contract, String number) {
+        int place = contract.indexOf(number);
+        if (place < 0) {
+            return Optional.empty();
+        }
+        Column column = contract.columns().get(place);
+        if (column.unit().isPresent() || has(column, OWN_UNIT) || SummedHeaders.isCode(column.title())) {
+            return Optional.empty();
+        }
+        Optional<Column> currency = nearest(contract, place, CURRENCY);
+        Optional<Column> unit = nearest(contract, place, UNIT);
+        if (has(column, PRICE)) {
+            return currency;
+        }
+        if (isQuantity(column)) {
+            return unit;
+        }
+        boolean isMoney = SummedHeaders.isSummed(column.title());
+        if (has(column, EITHER) || (!isMoney && contract.overview().sums().contains(number))) {
+            return currency.or(() -> unit.filter(
+                    any -> OverviewColumns.numbers(contract.columns()).stream().noneMatch(UnitColumns::isQuantity)));
+        }
+        return currency.filter(any -> isMoney);
+    }
+
+    private static boolean isQuantity(Column column) {
+        return SummedHeaders.isQuantity(column.title()) || has(column, MEASURED);
+    }
+
+    /** Of two at the same distance, the one that follows the number. */
+    private static Optional<Column> nearest(DatasetContract contract, int place, Pattern title) {
+        return OverviewColumns.categories(contract.columns()).stream()
+                .filter(column -> has(column, title))
+                .filter(column -> column.type() instanceof ColumnType.Text || SummedHeaders.isCode(column.title()))
+                .min(Comparator.comparingDouble(column -> Math.abs(contract.indexOf(column.name()) - place - 0.25)));
+    }
+
+    private static boolean has(Column column, Pattern words) {
+        return words.matcher(SummedHeaders.spaced(column.title())).find();
+    }
+}
