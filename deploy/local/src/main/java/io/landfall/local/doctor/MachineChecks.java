@@ -50,7 +50,8 @@ final class MachineChecks {
     }
 
     static Diagnosis libreOffice() throws InterruptedException {
-        String remedy = ", so reports have no PDF; sudo apt-get install libreoffice-writer-nogui";
+        String remedy =
+                ", so reports have no PDF; sudo apt-get install libreoffice-writer-nogui libreoffice-calc-nogui";
         Optional<Program> office =
                 Program.find("soffice", "libreoffice", "/Applications/LibreOffice.app/Contents/MacOS/soffice");
         try {
