@@ -40,8 +40,6 @@ import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.report.ReportMain;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -188,9 +186,7 @@ public final class CommandTree {
         if (local == null || CommandTree.class.getResource("/io/landfall/engine/sql/SqlCheck.class") == null) {
             return 0;
         }
-        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        Terminal onlyErrors = new Terminal(nowhere, context.terminal().err(), false, false);
-        return new CheckCommand(new LocalContext(local.home(), local.environment(), onlyErrors).tools()).call();
+        return new CheckCommand(local.tools()).reportMistakes();
     }
 
     private LocalContext local() {

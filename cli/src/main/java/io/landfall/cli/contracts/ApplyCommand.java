@@ -92,6 +92,8 @@ public final class ApplyCommand implements Callable<Integer> {
                 }
                 applied = (overwrite ? contracts.overwriting() : contracts)
                         .apply(documents, by, new SqlCheckByJob(installation, terminal));
+                ContractReader.unchecked(documents)
+                        .forEach(rule -> terminal.complain(terminal.busy("Warning: " + rule)));
                 for (DatasetContract contract : read) {
                     TableWidth.warning(contract)
                             .ifPresent(warning -> terminal.complain(terminal.busy("Warning: " + warning)));

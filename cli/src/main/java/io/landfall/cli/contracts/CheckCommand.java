@@ -15,6 +15,7 @@ import io.landfall.contract.store.TableWidth;
 import io.landfall.engine.sql.SqlCheck;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +48,12 @@ public final class CheckCommand implements Callable<Integer> {
         return context.guarded("check", this::run);
     }
 
-    private void run() throws WrongInputException, IOException {
+    /** Reports only mistakes, for a command that prints the warnings itself. Returns the exit code. */
+    public int reportMistakes() {
+        return context.guarded("check", this::validContracts);
+    }
+
+    private List<DatasetContract> validContracts() throws WrongInputException, IOException {
         List<DatasetContract> contracts = new ArrayList<>();
         List<ContractProblem> problems = new ArrayList<>();
         if (files.isEmpty()) {
@@ -74,10 +80,26 @@ public final class CheckCommand implements Callable<Integer> {
         if (!problems.isEmpty()) {
             throw new InvalidContractException(problems);
         }
+        return contracts;
+    }
+
+    private void run() throws WrongInputException, IOException {
+        List<DatasetContract> contracts = validContracts();
         String names = contracts.stream().map(DatasetContract::dataset).collect(Collectors.joining(", "));
         context.out().println("No mistakes: " + names);
         contracts.forEach(
                 contract -> TableWidth.warning(contract).ifPresent(warning -> context.complain("Warning: " + warning)));
+        ContractReader.unchecked(documents()).forEach(rule -> context.complain("Warning: " + rule));
+    }
+
+    private List<ContractReader.Document> documents() throws WrongInputException, IOException {
+        List<ContractReader.Document> documents = new ArrayList<>();
+        for (String name : files) {
+            Path file = context.contractFile(name);
+            documents.add(
+                    new ContractReader.Document(String.valueOf(file.getFileName()), ContractReader.complete(file)));
+        }
+        return files.isEmpty() ? ContractReader.documents(context.datasets()) : documents;
     }
 
     /** What the form of its report misses in a contract. */

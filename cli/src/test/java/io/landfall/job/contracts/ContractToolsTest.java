@@ -106,6 +106,18 @@ class ContractToolsTest {
     }
 
     @Test
+    void warnsOfAnSlaThatIsNotChecked() throws IOException {
+        Files.writeString(folder.resolve("a.odcs.yaml"), """
+    {apiVersion: v3.1.0, kind: DataContract, id: a, version: 1.0.0, status: active,
+     schema: [{name: a, properties: [{name: ID, logicalType: integer}]}],
+     slaProperties: [{property: retention, value: 3, unit: y}]}
+    """);
+
+        assertThat(run("check", "a.odcs.yaml")).isZero();
+        assertThat(err()).startsWith("Warning: a.odcs.yaml:3:18: slaProperties[0]: 'retention' is not checked");
+    }
+
+    @Test
     void warnsOfADatasetThatIsTooWideForPostgresql() throws IOException {
         StringBuilder contract = new StringBuilder(
                 "apiVersion: v3.1.0\nkind: DataContract\nid: wide\nversion: 1.0.0\nstatus: active\nschema:\n- name: rows\n  properties:\n");

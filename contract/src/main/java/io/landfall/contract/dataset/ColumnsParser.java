@@ -1,11 +1,14 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.re2j.Pattern;
 import io.landfall.contract.dataset.Column.Presence;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -81,6 +84,19 @@ final class ColumnsParser {
             });
         }
         return columns;
+    }
+
+    /** Puts the names of columns into lowercase, as SQL does. A name as it was written remains the default of the header. */
+    static void lowerNames(ContractDocument document) {
+        for (JsonNode node : document.at(COLUMNS)) {
+            JsonNode name = node.path("name");
+            String lower = name.asText().toLowerCase(Locale.ROOT);
+            if (node instanceof ObjectNode column
+                    && !lower.equals(name.asText())
+                    && name.asText().matches("[A-Za-z]\\w{0,63}")) {
+                column.put("name", lower).putIfAbsent("physicalName", name);
+            }
+        }
     }
 
     private Optional<Column> column(JsonPointer place, int index, CustomProperties properties) {

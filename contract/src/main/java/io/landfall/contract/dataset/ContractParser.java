@@ -43,6 +43,7 @@ final class ContractParser {
     static DatasetContract read(
             ContractDocument document, String sha256, Optional<String> sql, Map<String, String> lists) {
         ContractProblems problems = new ContractProblems(document);
+        ColumnsParser.lowerNames(document);
         ContractSchemaValidator.check(document, problems);
         CustomProperties properties = CustomProperties.of(document, JsonPointer.empty(), PROPERTIES, problems);
         CustomProperties.of(document, JsonPointer.compile("/schema/0"), Set.of(), problems);

@@ -150,6 +150,17 @@ public final class ContractReader {
         return contracts;
     }
 
+    /** What valid contracts promise and Landfall does not check, such as an SLA for retention. */
+    public static List<ContractProblem> unchecked(List<Document> documents) {
+        List<ContractProblem> rules = new ArrayList<>();
+        for (Document document : documents) {
+            Matcher section = SECTION.matcher(new String(document.content(), StandardCharsets.ISO_8859_1));
+            byte[] yaml = section.find() ? Arrays.copyOf(document.content(), section.start()) : document.content();
+            rules.addAll(UncheckedRules.of(ContractYaml.read(MessageExcerpt.of(document.name()), yaml)));
+        }
+        return rules;
+    }
+
     private static void refuse(List<ContractProblem> problems) {
         if (!problems.isEmpty()) {
             throw new InvalidContractException(problems);

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Parses {@code slaProperties}. Entries that say nothing of files are descriptions. */
+/** Parses {@code slaProperties}. Entries that say nothing of files are not checked. */
 final class DeliveryRulesParser {
     private static final JsonPointer LIST = JsonPointer.compile("/slaProperties");
     private static final String TIME = "timeOfAvailability";
@@ -64,6 +64,27 @@ final class DeliveryRulesParser {
             }
         }
         return Optional.empty();
+    }
+
+    /** Reports the entries of a valid contract that have no effect. */
+    static void reportUnchecked(ContractDocument document, ContractProblems found) {
+        boolean hasTime = new DeliveryRulesParser(document, found).single.containsKey(TIME);
+        for (int i = 0; i < document.at(LIST).size(); i++) {
+            JsonPointer entry = LIST.appendIndex(i);
+            String property = document.at(entry).path("property").asText();
+            String unchecked = MessageExcerpt.quoted(property) + " is not checked";
+            if (OURS.contains(property)) {
+                continue;
+            }
+            if (!List.of(TIME, FREQUENCY, LATENCY).contains(property)) {
+                found.value(entry, unchecked + "; Landfall checks " + TIME + ", with frequency and latency");
+            } else if (!hasTime) {
+                found.value(entry, unchecked + " without " + TIME + "; add that, such as 09:00 Europe/Moscow");
+            } else if (document.at(entry).has("element") || document.at(entry).has("valueExt")) {
+                found.value(
+                        entry, unchecked + " for an element or a valueExt; its value applies to the arrival of files");
+            }
+        }
     }
 
     private Optional<DeliveryRules> rules() {

@@ -64,7 +64,7 @@ public final class Attributes {
                 editor.columns()
                         .valueStream()
                         .filter(each -> each.path("primaryKey").asBoolean())
-                        .map(each -> each.path("name").asText())
+                        .map(ColumnEdits::name)
                         .toList();
             case SAME_KEY -> editor.property(owner, DatasetEdits.PUBLISH).path("sameKey");
             case DELIVERY -> editor.property(owner, DatasetEdits.DELIVERY);

@@ -6,6 +6,7 @@ import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,6 +23,16 @@ final class ColumnEdits {
 
     ColumnEdits(ContractEditor editor) {
         this.editor = editor;
+    }
+
+    /** The name by which the rest of Landfall knows a column. */
+    static String name(JsonNode column) {
+        return column.path("name").asText().toLowerCase(Locale.ROOT);
+    }
+
+    /** A column of the key is required unless it says otherwise. */
+    static boolean isRequired(JsonNode column) {
+        return column.path("required").asBoolean(column.path("primaryKey").asBoolean());
     }
 
     static String header(JsonNode column) {
@@ -60,7 +71,7 @@ final class ColumnEdits {
 
     private void requireFree(String header, String column) {
         for (JsonNode other : editor.columns()) {
-            if (!other.path("name").asText().equals(column) && headers(other).anyMatch(header::equalsIgnoreCase)) {
+            if (!name(other).equals(column) && headers(other).anyMatch(header::equalsIgnoreCase)) {
                 throw new InvalidEditException(
                         Message.of("edit.header-taken").with("header", header).with("column", title(other)));
             }
@@ -105,7 +116,8 @@ final class ColumnEdits {
     }
 
     void required(ObjectNode column, boolean isRequired) {
-        ContractEditor.set(column, "required", isRequired ? true : "");
+        ContractEditor.set(
+                column, "required", isRequired || column.path("primaryKey").asBoolean() ? isRequired : "");
         if (isRequired) {
             editor.removeProperty(column, "landfall.presence");
         } else {
@@ -167,7 +179,7 @@ final class ColumnEdits {
 
     void key(List<String> names) {
         for (JsonNode column : editor.columns()) {
-            if (!names.contains(column.path("name").asText())) {
+            if (!names.contains(name(column))) {
                 ((ObjectNode) column).remove(List.of("primaryKey", "primaryKeyPosition"));
             }
         }
@@ -201,8 +213,7 @@ final class ColumnEdits {
                     && minimum.decimalValue().compareTo(maximum.decimalValue()) > 0) {
                 throw new InvalidEditException(Message.of("edit.limits").with("column", title(column)));
             }
-            if (column.path("primaryKey").asBoolean()
-                    && !column.path("required").asBoolean()) {
+            if (column.path("primaryKey").asBoolean() && !isRequired(column)) {
                 throw inKey(column);
             }
         }

@@ -58,7 +58,11 @@ public final class ContractEditor {
 
     /** The column with a name, if there is one. */
     public Optional<ObjectNode> findColumn(String name) {
-        return find(columns(), "name", name);
+        return columns()
+                .valueStream()
+                .filter(column -> ColumnEdits.name(column).equals(name))
+                .map(ObjectNode.class::cast)
+                .findFirst();
     }
 
     /**

@@ -42,7 +42,7 @@ class ContractProblemsTest {
 
     static Stream<Arguments> mistakesOfColumns() {
         return Stream.of(
-                mistake("- name: load", "- name: Load", "schema[0].properties[3].name: 'Load' must be a clean"),
+                mistake("- name: load", "- name: Lo-d", "schema[0].properties[3].name: 'Lo-d' must be a clean"),
                 mistake("- name: load", "- name: _load", "properties[3].name: '_load' must be a clean name"),
                 mistake("- name: alarm", "- name: boiler", "'boiler' is the name of properties[1] too"),
                 mistake(
@@ -259,7 +259,7 @@ class ContractProblemsTest {
     static Stream<Arguments> places() {
         return Stream.of(
                 arguments("v3.1.0", "v2.2.2", "v2.2.2"),
-                arguments("- name: alarm", "- name: Alarm", "Alarm"),
+                arguments("- name: alarm", "- name: Alarm-1", "Alarm-1"),
                 arguments("required: true\n        logical", "reqired: true\n        logical", "reqired"),
                 arguments("logicalType: boolean", "encryptedName: a\n        logicalType: boolean", "encryptedName"),
                 arguments("decimal(5,2)", "decimal(19,2)", "decimal(19,2)"),

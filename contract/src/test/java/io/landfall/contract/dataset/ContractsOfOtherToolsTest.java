@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.source.TopicSource;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,5 +107,45 @@ class ContractsOfOtherToolsTest {
                         "schema[0].properties[4].logicalTypeOptions.format",
                         "schema[0].properties[4].relationships",
                         "schema[1].properties");
+    }
+
+    @Test
+    void loadsAndNamesWhatIsPromisedButNotChecked() {
+        String contract = CONTRACT + """
+          - {name: x, logicalType: number, logicalTypeOptions: {format: f32}, quality: [{type: text}]}
+          - {name: y, logicalType: string, physicalType: CHAR(2), logicalTypeOptions: {maxLength: 2}}
+        quality: [{type: text, description: no stop is missing}]
+    slaProperties:
+      - {property: retention, value: 3, unit: y}
+      - {property: frequency, value: 1, unit: d}
+      - {property: latency, value: 2, unit: d, element: Tank_Log.at}
+      - {property: landfall.largestFile, value: 5 MB}
+    """;
+
+        assertThat(unchecked(contract)).extracting(ContractProblem::line).containsExactly(12, 16, 16, 18, 20, 21, 22);
+        assertThat(unchecked(contract + "  - {property: timeOfAvailability, value: 09:00 UTC}\n--- # sql\nSELECT 1"))
+                .extracting(ContractProblem::line)
+                .containsExactly(12, 16, 16, 18, 20, 22);
+    }
+
+    private static List<ContractProblem> unchecked(String contract) {
+        List<ContractReader.Document> documents =
+                List.of(new ContractReader.Document("a.odcs.yaml", contract.getBytes(StandardCharsets.UTF_8)));
+        assertThat(ContractReader.readAll(documents)).hasSize(1);
+        return ContractReader.unchecked(documents);
+    }
+
+    @Test
+    void putsNamesOfColumnsIntoLowercaseAndKeepsTheirHeaders() {
+        List<Column> columns = TestContracts.read(
+                        CONTRACT.replace("plate", "PlateID").replace("price", "PRICE, physicalName: Euro"))
+                .columns();
+
+        assertThat(columns).extracting(Column::name).startsWith("plateid", "price");
+        assertThat(columns).extracting(Column::source).startsWith("PlateID", "Euro");
+        assertThat(TestContracts.problems(CONTRACT.replace("price", "PLATE")))
+                .singleElement()
+                .asString()
+                .contains("'plate' is the name of properties[0] too");
     }
 }

@@ -1,12 +1,14 @@
 package io.landfall.contract.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.answer.LastingAnswers.Alias;
 import io.landfall.contract.dataset.ContractReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -88,5 +90,20 @@ class ContractEditorTest {
         ContractEditor editor = new ContractEditor(document);
         edit.accept(editor);
         return editor.document();
+    }
+
+    @Test
+    void editsAKeyWithCapitalsThatIsRequiredOnlyAsAKey() {
+        byte[] before = (HEAD + "  - {name: OrderID, logicalType: integer, primaryKey: true}\n")
+                .getBytes(StandardCharsets.UTF_8);
+
+        byte[] after =
+                edited(before, editor -> Edits.apply(List.of(Edit.of("orderid", Attribute.MINIMUM, "1")), editor));
+
+        assertThat(new String(after, StandardCharsets.UTF_8)).contains("name: OrderID", "minimum: 1");
+        assertThat(new Attributes(after).of(Attribute.KEY).texts()).containsExactly("orderid");
+        assertThatThrownBy(() -> edited(
+                        before, editor -> Edits.apply(List.of(Edit.of("orderid", Attribute.REQUIRED, false)), editor)))
+                .isInstanceOf(InvalidEditException.class);
     }
 }

@@ -98,7 +98,10 @@ public final class Preflight {
                     + ": no such folder; it holds one <dataset>.odcs.yaml for each dataset");
         }
         try {
-            return ContractReader.readFolder(folder);
+            List<ContractReader.Document> documents = ContractReader.documents(folder);
+            List<DatasetContract> contracts = ContractReader.readAll(documents);
+            ContractReader.unchecked(documents).forEach(rule -> complain.accept("Warning: " + rule));
+            return contracts;
         } catch (InvalidContractException e) {
             if (Files.notExists(settings.var("hdfs"))) {
                 throw Refusal.wrongInput(String.valueOf(e.getMessage()));
