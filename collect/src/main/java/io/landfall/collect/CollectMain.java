@@ -12,6 +12,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.liveness.Heartbeat;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.OutboundProxy;
 import io.landfall.contract.settings.Setting;
@@ -24,6 +25,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -84,6 +86,7 @@ public final class CollectMain {
                             new Brokers(
                                     settings.text(Setting.KAFKA), Set.copyOf(settings.list(Setting.API_HOSTS)), logins),
                             new AtomicInteger()));
+            Heartbeat.start(List.of(Thread.currentThread()));
             LOG.info("collector: ready");
             collector.run();
         } catch (InvalidSettingsException e) {

@@ -2,6 +2,7 @@ package io.landfall.publish;
 
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.liveness.Heartbeat;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.Setting;
@@ -37,7 +38,9 @@ public final class PublishMain {
     @SuppressWarnings("SystemOut") // the one clear line for the person who started it
     public static void main(String[] arguments) throws JMException {
         try {
-            threads(Settings.of(System.getenv())).forEach(Thread::start);
+            List<Thread> threads = threads(Settings.of(System.getenv()));
+            threads.forEach(Thread::start);
+            Heartbeat.start(threads);
         } catch (InvalidSettingsException e) {
             System.err.println(e.getMessage());
             System.exit(WRONG_SETTINGS);

@@ -1,5 +1,6 @@
 package io.landfall.report;
 
+import io.landfall.contract.liveness.Heartbeat;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
@@ -16,6 +17,7 @@ import io.landfall.report.spark.SharedSparkSession;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.hadoop.conf.Configuration;
@@ -42,6 +44,7 @@ public final class ReportService {
     public static void main(String[] arguments) throws IOException {
         try {
             Settings settings = Settings.of(System.getenv());
+            Heartbeat.start(List.of(Thread.currentThread()));
             run(settings);
         } catch (InvalidSettingsException e) {
             System.err.println(e.getMessage());

@@ -2,6 +2,7 @@ package io.landfall.deployer;
 
 import io.landfall.contract.hdfs.JsonHttpClient;
 import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.liveness.Heartbeat;
 import io.landfall.deployer.flink.FlinkRest;
 import io.landfall.deployer.flink.JobControl;
 import io.landfall.deployer.flink.StartException;
@@ -159,6 +160,7 @@ public final class DeployerMain implements Callable<Integer> {
         Thread topics = new Thread(this::keepTopics, "topics");
         topics.setDaemon(true);
         topics.start();
+        Heartbeat.start(List.of(Thread.currentThread(), thread, topics));
         return thread;
     }
 

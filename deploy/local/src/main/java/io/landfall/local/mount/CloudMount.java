@@ -5,6 +5,7 @@ import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.local.process.FolderTree;
+import io.landfall.local.process.Probe;
 import io.landfall.local.process.Program;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -198,6 +199,11 @@ public final class CloudMount {
                 && MountTable.read()
                         .types()
                         .containsKey(var.resolve("rclone").toRealPath().resolve("mount"));
+    }
+
+    /** Reads the attributes of the mount's root, which rclone has without asking the cloud. */
+    public Probe probe() {
+        return Probe.blocking(() -> isMounted() && Files.isDirectory(point()));
     }
 
     /** Detaches the mount, even while files in it are open. */

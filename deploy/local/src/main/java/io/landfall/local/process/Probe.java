@@ -1,5 +1,6 @@
 package io.landfall.local.process;
 
+import io.landfall.contract.liveness.Heartbeat;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -7,12 +8,18 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
-/** Asks a process that was ready for a sign of life. The answer must not depend on any other process. */
+/** Asks a process that was ready for a sign of life. The failure of another process must not count against it. */
 @FunctionalInterface
 public interface Probe {
-    /** For a process without a port to ask. */
+    /** For a process that is not asked. */
     Probe NONE = () -> true;
 
     int TIMEOUT_MILLIS = 5_000;
@@ -39,6 +46,56 @@ public interface Probe {
     /** Sends an SSLRequest, which needs no login and is not logged. */
     static Probe postgres(ListenPort port) {
         return sending("127.0.0.1", port, HexFormat.of().parseHex("0000000804d2162f"));
+    }
+
+    /** Sends an OPTIONS request of version 4. */
+    static Probe cassandra(ListenPort port) {
+        return sending("127.0.0.1", port, HexFormat.of().parseHex("040000000500000000"));
+    }
+
+    /** Reads the time of the file that a {@link Heartbeat} touches. A process of release 1.0 has no such file. */
+    static Probe heartbeat(Path file) {
+        return () -> {
+            long touched = file.toFile().lastModified();
+            return touched == 0
+                    || Math.abs(System.currentTimeMillis() - touched) < Heartbeat.INTERVAL.toMillis() + TIMEOUT_MILLIS;
+        };
+    }
+
+    /** Asks the JobManager, which drops a TaskManager whose main thread no longer answers its heartbeats. */
+    static Probe taskManager(ListenPort jobManager) {
+        return () -> {
+            // Without an HTTP client and a JSON parser, which would stay in the supervisor's memory.
+            try (Socket socket = new Socket()) {
+                socket.connect(new InetSocketAddress("127.0.0.1", jobManager.port()), TIMEOUT_MILLIS);
+                socket.setSoTimeout(TIMEOUT_MILLIS);
+                socket.getOutputStream()
+                        .write(("GET /taskmanagers HTTP/1.0\r\nHost: 127.0.0.1:" + jobManager.port() + "\r\n\r\n")
+                                .getBytes(StandardCharsets.US_ASCII));
+                return !new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                        .contains("\"taskmanagers\":[]");
+            } catch (IOException e) {
+                return true; // the JobManager has its own probe
+            }
+        };
+    }
+
+    /** For a question that can block until the process is killed, and is therefore asked in another thread. */
+    static Probe blocking(Callable<Boolean> question) {
+        return () -> {
+            FutureTask<Boolean> answer = new FutureTask<>(question);
+            Thread thread = new Thread(answer, "probe");
+            thread.setDaemon(true);
+            thread.start();
+            try {
+                return answer.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (ExecutionException | TimeoutException e) {
+                return false;
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return true;
+            }
+        };
     }
 
     /** The kernel accepts connections for a process that hangs, so it must reply or close the connection. */

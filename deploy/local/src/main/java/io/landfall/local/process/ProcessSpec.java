@@ -1,5 +1,6 @@
 package io.landfall.local.process;
 
+import io.landfall.contract.liveness.Heartbeat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -188,6 +189,12 @@ public record ProcessSpec(
         public Declaration probe(Probe check) {
             probe = check;
             return this;
+        }
+
+        /** Probes it by its {@link Heartbeat}. Needs its folder. */
+        public Declaration heartbeat() {
+            Path file = temporary(folder).resolve("heartbeat");
+            return jvm("-D" + Heartbeat.FILE + "=" + file).probe(Probe.heartbeat(file));
         }
 
         /** Which process must start anew when this one does. */

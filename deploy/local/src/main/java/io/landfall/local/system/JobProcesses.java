@@ -72,6 +72,7 @@ final class JobProcesses {
                 .jvm("-Dlog.file=" + table.log("taskmanager"))
                 .environment(settings.forParts())
                 .listens(settings.port(Setting.PORT_TASKMANAGER_RPC), settings.port(Setting.PORT_TASKMANAGER_DATA))
+                .probe(Probe.taskManager(settings.port(Setting.PORT_FLINK)))
                 .prepare(() -> {
                     afterAnAccident(cluster).writeConfiguration(defaults.folder("taskmanager"));
                     Files.writeString(startedAs, resourceId);
@@ -114,6 +115,7 @@ final class JobProcesses {
                 .jvm(ProcessDefaults.SMALL)
                 .jvm("-Xms32m", "-Xmx256m", "-Dlandfall.home=" + settings.home().root())
                 .listens(settings.commandPort())
+                .heartbeat()
                 .prepare(() -> {
                     Files.createDirectories(settings.var("releases"));
                     settings.writeSecrets();

@@ -44,6 +44,7 @@ final class ServiceProcesses {
                 .jvm("@" + settings.home().sparkMetrics())
                 .jvm("-Xms192m", "-Xmx1g", "-XX:-ShrinkHeapInSteps")
                 .environment(settings.forParts())
+                .heartbeat()
                 .prepare(() -> defaults.hdfsStorage().writeClientConfiguration(defaults.folder("report")))
                 .listens(settings.port(Setting.SPARK_UI_PORT));
     }
@@ -56,6 +57,7 @@ final class ServiceProcesses {
                 .jvm(ProcessDefaults.COPIER)
                 .jvm("-Xms16m", "-Xmx128m", defaults.onlyRowsOptimised())
                 .environment(settings.forPublisher())
+                .heartbeat()
                 .prepare(settings::writeSecrets);
         return settings.hasOwnRows()
                 ? publish.readyWhen(ProcessDefaults::checkSaidReady, ProcessDefaults.START_TIMEOUT)
@@ -70,6 +72,7 @@ final class ServiceProcesses {
                 .jvm(ProcessDefaults.COPIER)
                 .jvm("-Xms16m", "-Xmx512m", defaults.onlyRowsOptimised())
                 .environment(settings.forCollector())
+                .heartbeat()
                 .jvm("-Dlandfall.windowJob=" + windowJob())
                 .prepare(() -> {
                     settings.writeSecrets();
@@ -118,6 +121,7 @@ final class ServiceProcesses {
                 .jvm("-Xms32m", "-Xmx160m", "-Dquarkus.http.host=127.0.0.1", "-Dquarkus.http.port=" + port.port())
                 .environment(Map.of("REGISTRY_DATASOURCE_URL", "jdbc:h2:file:" + settings.var("registry/schemas")))
                 .listens(port)
+                .probe(Probe.http(port))
                 .prepare(() -> {
                     if (!Files.isDirectory(lib)) {
                         throw Refusal.broken("no jars in " + lib + "; ./landfall up registry fetches them");
@@ -137,6 +141,7 @@ final class ServiceProcesses {
                 .jvm(ProcessDefaults.SMALL)
                 .jvm("-Xms16m", "-Xmx64m")
                 .listens(port)
+                .probe(Probe.http(port))
                 .readyWhen(process -> http.get(port.http()), ProcessDefaults.START_TIMEOUT);
     }
 

@@ -44,6 +44,7 @@ final class StorageProcesses {
                 .program(cloud.command())
                 .environment(cloud.environment())
                 .prepare(cloud::prepare)
+                .probe(cloud.probe())
                 .readyWhen(process -> cloud.makeFolders(settings.sentinel(), datasets()), Duration.ofMinutes(1));
     }
 
@@ -168,6 +169,7 @@ final class StorageProcesses {
                 .jvm("-Xms384m", "-Xmx384m", "-Xss512k", "-XX:MaxDirectMemorySize=96m")
                 .jvm(node.jvm(defaults.folder("cassandra")))
                 .listens(port, settings.port(Setting.PORT_CASSANDRA_STORAGE))
+                .probe(Probe.cassandra(port))
                 .prepare(() -> node.writeConfiguration(defaults.folder("cassandra")))
                 .readyWhen(
                         process -> new Socket(InetAddress.getLoopbackAddress(), port.port()).close(),

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.terminal.Refusal;
+import io.landfall.local.process.Probe;
+import io.landfall.local.process.ProcessSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +26,14 @@ class LocalSettingsTest {
         assertThat(settings.path(Setting.INBOX)).isEqualTo(root.resolve("data/inbox"));
         assertThat(settings.forParts())
                 .containsEntry("LANDFALL_OUTBOX", root.resolve("data/outbox").toString());
+    }
+
+    @Test
+    void givesEverySupervisedProcessAProbe() throws IOException {
+        assertThat(new LandfallSystem(load(Map.of())).everyProcess())
+                .filteredOn(spec -> spec.probe().equals(Probe.NONE))
+                .extracting(ProcessSpec::name)
+                .containsExactly(LandfallSystem.SUPERVISOR);
     }
 
     @Test

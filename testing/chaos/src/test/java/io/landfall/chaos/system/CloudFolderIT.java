@@ -13,6 +13,7 @@ import io.landfall.deployer.status.StatusReader;
 import io.landfall.deployer.status.SystemStatus;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.mount.CloudMount;
+import io.landfall.local.process.Probe;
 import io.landfall.local.process.Program;
 import io.landfall.local.system.Home;
 import io.landfall.local.system.LandfallSystem;
@@ -78,8 +79,9 @@ class CloudFolderIT {
             run.cloud().stop(system.table());
         }
         await("the note in the cache", () -> cloud.uploads().list().contains("cloud/landfall/outbox/отчёт.txt"));
+        assertThat(cloud.probe().answers()).as("without the cloud").isTrue();
         killMount();
-
+        await("the failure of the probe", () -> !cloud.probe().answers());
         run.cloud().start(system.table());
         new Launcher(system, terminal).up(MOUNT);
         new Shutdown(system, terminal).down(MOUNT);
@@ -123,11 +125,28 @@ class CloudFolderIT {
 
         assertThat(reports.wrong()).isEmpty();
         assertThat(status().files()).extracting(FileStatus::stage).containsExactly("sealed", "sealed", "sealed");
+        assertThat(system.table().log(LandfallSystem.SUPERVISOR)).content().doesNotContain("no longer answers");
+        probeProcessesThatHang();
+
         assertThat(system.table().stop(LandfallSystem.SUPERVISOR, TIMEOUT)).isTrue();
         assertThat(system.table().log(LandfallSystem.SUPERVISOR))
                 .content()
                 .contains("its state is in hdfs://", "everything has ended");
         assertThat(system.settings().cloud().isMounted()).isFalse();
+    }
+
+    /** The probes themselves notice it; the supervisor also reads the state of a process. */
+    private void probeProcessesThatHang() throws Exception {
+        for (String name : List.of("taskmanager", "deployer", "report", "publish", "collect", LandfallSystem.MOUNT)) {
+            Probe probe = system.process(name).probe();
+            long pid = system.table().find(name).orElseThrow().pid();
+            Program shell = Program.find("sh").orElseThrow();
+            shell.run("-c", "kill -STOP " + pid);
+            await("the silence of " + name, () -> !probe.answers());
+            shell.run("-c", "kill -CONT " + pid + " || test ! -e /proc/" + pid);
+            await("an answer of " + name, probe::answers);
+        }
+        await("the job", () -> status().healthy());
     }
 
     /** The file grows under its final name for several settle times. */
