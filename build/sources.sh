@@ -70,8 +70,20 @@ show_progress() {
   [ ! -t 1 ] || printf '\r\033[2K'
 }
 
+# remove_other_versions NAME…: from each target/ with a jar of another version; '' is the whole folder. Maven would leave that jar
+# there, and pack resources that have left the sources.
+remove_other_versions() {
+  local current jar name
+  current="$(sed -n 's|^  <version>\(.*\)</version>.*|\1|p' "$root/pom.xml")"
+  for jar in "$root"/{*,{deploy,samples,testing}/*}/target/landfall-*.jar; do
+    [[ -f "$jar" && "${jar/%-tests.jar/.jar}" != *"-$current.jar" ]] || continue
+    for name in "$@"; do rm -rf "${jar%/target/*}/target/$name"; done
+  done
+}
+
 build() {
   check_maven
+  remove_other_versions ''
   mkdir -p "$root/target"
   local first="" maven verb
   [ -d "${HOME:-/nonexistent}/.m2/repository/org/apache/flink" ] || first=" The first build downloads about 800 MB."
@@ -96,6 +108,7 @@ build() {
 # The streaming job alone: nothing runs from its jar in the tree, so that it can be built while all runs.
 build_job() {
   check_maven
+  remove_other_versions classes maven-status # running processes may still need the jars
   echo "Building the job."
   (cd "$root" && mvn -B -q -Dquick -Dmaven.test.skip=true -Dstyle.color=never -pl flink-job -am package) ||
     fail "The build of the job failed; the current job keeps running"
@@ -188,5 +201,10 @@ first_build() {
     printf "unknown verb '%q'; ./landfall help lists all\n" "$1" >&2
     exit 2
   fi
-  is_running || build >&2 # an earlier release is ended with its own jars
+  # An earlier release is operated and ended with its own jars. Those of 1.0 have other main classes for these verbs.
+  if ! is_running; then
+    build >&2
+  elif [[ "$1" =~ ^(draft|check|try|rejects|sql|cql|publish|report)$ ]] && ! compgen -G "$root/cli/target/landfall-*.jar" >/dev/null; then
+    fail "An earlier release is running, and $1 needs the new jars; run ./landfall down and ./landfall up first"
+  fi
 }

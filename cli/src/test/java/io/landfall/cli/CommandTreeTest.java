@@ -89,6 +89,22 @@ class CommandTreeTest {
     }
 
     @Test
+    void theScriptRemovesWhatAnotherVersionBuilt() throws Exception {
+        Files.copy(Path.of("../build/sources.sh"), root.resolve("sources.sh"));
+        Files.writeString(root.resolve("pom.xml"), "  <version>7.1.0</version>\n      <version>7.0.0</version>\n");
+        bash("mkdir -p {bot,deploy/local}/target/classes; touch bot/target/landfall-bot-7.1.0{,-tests}.jar"
+                + " deploy/local/target/landfall-local-7.{0,1}.0.jar");
+
+        bash("root=$PWD; . ./sources.sh; remove_other_versions classes");
+        assertThat(root.resolve("deploy/local/target/classes")).doesNotExist();
+        assertThat(root.resolve("deploy/local/target/landfall-local-7.0.0.jar")).exists();
+
+        bash("root=$PWD; . ./sources.sh; remove_other_versions ''");
+        assertThat(root.resolve("deploy/local")).isEmptyDirectory();
+        assertThat(root.resolve("bot/target/classes")).exists();
+    }
+
+    @Test
     void everyVerbForTheTerminalHasHelp() {
         assertThat(Verb.all(Verb.Trait.TERMINAL)).isNotEmpty().allSatisfy(verb -> {
             assertThat(run(0, "help")).contains("\n  " + verb.word() + " ");

@@ -226,6 +226,7 @@ public enum ModelList {
                 .entrySet()) {
             try (Stream<Path> files = Files.walk(tree.resolve(depth.getKey()), depth.getValue())) {
                 files.filter(file -> file.getFileName().toString().matches("landfall-.*(?<!-tests)\\.jar"))
+                        .sorted() // Maven leaves the jars of earlier versions
                         .forEach(jar -> jars.put(jar.getFileName().toString().replaceFirst("-\\d.*", ""), jar));
             }
         }
