@@ -180,10 +180,11 @@ final class DeployerService {
         }
     }
 
-    /** A newer deployer brings its own release where an older one brought its own. */
     private DeployedRelease releaseToRun() throws IOException, InterruptedException {
         Optional<DeployedRelease> meant = log.last().map(Deployment::result);
-        if (meant.isPresent() && (!meant.get().own() || meant.get().release().equals(own.id()))) {
+        List<DeployedRelease> history =
+                log.behind(0).stream().map(Deployment::result).toList();
+        if (meant.isPresent() && meant.get().staysUnder(own.id(), history)) {
             return meant.get();
         }
         return chooseOwnRelease();
