@@ -70,11 +70,13 @@ show_progress() {
   [ ! -t 1 ] || printf '\r\033[2K'
 }
 
+source_version() { sed -n 's|^  <version>\(.*\)</version>.*|\1|p' "$root/pom.xml"; }
+
 # remove_other_versions NAME…: from each target/ with a jar of another version; '' is the whole folder. Maven would leave that jar
 # there, and pack resources that have left the sources.
 remove_other_versions() {
   local current jar name
-  current="$(sed -n 's|^  <version>\(.*\)</version>.*|\1|p' "$root/pom.xml")"
+  current="$(source_version)"
   for jar in "$root"/{*,{deploy,samples,testing}/*}/target/landfall-*.jar; do
     [[ -f "$jar" && "${jar/%-tests.jar/.jar}" != *"-$current.jar" ]] || continue
     for name in "$@"; do rm -rf "${jar%/target/*}/target/$name"; done
@@ -109,6 +111,8 @@ build() {
 build_job() {
   check_maven
   remove_other_versions classes maven-status # running processes may still need the jars
+  compgen -G "$root/deploy/local/target/landfall-*-$(source_version).jar" >/dev/null ||
+    echo "Only the job is upgraded. Reports may fail until ./landfall down and ./landfall up; see docs/upgrading.md." >&2
   echo "Building the job."
   (cd "$root" && mvn -B -q -Dquick -Dmaven.test.skip=true -Dstyle.color=never -pl flink-job -am package) ||
     fail "The build of the job failed; the current job keeps running"
