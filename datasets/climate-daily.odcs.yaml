@@ -76,6 +76,12 @@ customProperties:
     value:
       form: climate-summary
       title: {ru: Суточные наблюдения}
+      labels:
+        location: {ru: Станция}
+        precipitation: {ru: Осадки (мм)}
+        temp_max: {ru: Наибольшая температура (°C)}
+        temp_min: {ru: Наименьшая температура (°C)}
+        wind: {ru: Ветер (м/с)}
       columns:
         station: location
         time: date

@@ -56,6 +56,10 @@ customProperties:
     value:
       form: climate-summary
       title: {ru: Часовые климатические нормы}
+      labels:
+        pressure: {ru: Давление (гПа)}
+        temperature: {ru: Температура (°C)}
+        wind: {ru: Ветер (м/с)}
       columns:
         time: time
         temperature: temperature

@@ -13,6 +13,9 @@ options:
 formats:
   total: "#,##0.*"
   number: "#,##0"
+  rows_read: "#,##0"
+  rows_stored: "#,##0"
+  rows_rejected: "#,##0"
   mean: "#,##0.00"
   lowest: "#,##0.*"
   highest: "#,##0.*"
