@@ -2,13 +2,12 @@ package io.landfall.report.query;
 
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /**
  * Which rows a part of a document shows. Inside a section that is repeated for each row of a query, other queries show only
@@ -42,23 +41,18 @@ public final class Scope {
     /** Numbers of the rows of a query that belong here. */
     public List<Integer> rows(String query) {
         ResultTable table = results.apply(query);
-        Map<String, @Nullable Object> keys = new LinkedHashMap<>();
-        rows.forEach((outer, row) -> {
-            ResultTable around = results.apply(outer);
+        IntStream wanted = IntStream.range(0, table.rows().size());
+        for (Map.Entry<String, Integer> outer : rows.entrySet()) {
+            ResultTable around = results.apply(outer.getKey());
             String key = around.columns().get(0);
-            if (!outer.equals(query) && table.has(key)) {
-                keys.put(key, around.value(row, key));
-            }
-        });
-        List<Integer> wanted = new ArrayList<>();
-        for (int row = 0; row < table.rows().size(); row++) {
-            int candidate = row;
-            if (keys.entrySet().stream()
-                    .allMatch(key -> Objects.equals(table.value(candidate, key.getKey()), key.getValue()))) {
-                wanted.add(row);
+            if (!outer.getKey().equals(query) && table.has(key)) {
+                int column = table.columns().indexOf(key);
+                Object value = around.value(outer.getValue(), key);
+                wanted = wanted.filter(
+                        row -> Objects.equals(table.rows().get(row).get(column), value));
             }
         }
-        return wanted;
+        return wanted.boxed().toList();
     }
 
     /** The result of a query. */

@@ -3,22 +3,22 @@ package io.landfall.report.xlsx;
 import io.landfall.report.document.Cell;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.poi.ss.usermodel.BorderStyle;
+import org.apache.poi.ss.usermodel.DateUtil;
 import org.apache.poi.ss.usermodel.HorizontalAlignment;
+import org.apache.poi.ss.usermodel.Row;
+import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.ss.usermodel.VerticalAlignment;
-import org.apache.poi.xssf.usermodel.XSSFCell;
 import org.apache.poi.xssf.usermodel.XSSFCellStyle;
 import org.apache.poi.xssf.usermodel.XSSFColor;
 import org.apache.poi.xssf.usermodel.XSSFFont;
-import org.apache.poi.xssf.usermodel.XSSFRow;
-import org.apache.poi.xssf.usermodel.XSSFSheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 
 /** Creates the cell styles of a workbook and writes all cells. */
 final class CellStyles {
     private static final String FONT = "Arial";
     private static final byte[] NAVY = {0x17, 0x32, 0x4D};
-    private static final byte[] GREY = {0x56, 0x61, 0x6A};
     private static final byte[] RULE = {(byte) 0xD3, (byte) 0xDA, (byte) 0xE0};
     private static final short BODY_POINTS = 10;
     private static final double DAY_MILLIS = 86_400_000;
@@ -27,10 +27,7 @@ final class CellStyles {
     private final String dayFormat;
     private final Map<String, XSSFCellStyle> byFormat = new HashMap<>();
     private final XSSFCellStyle title;
-    private final XSSFCellStyle subtitle;
     private final XSSFCellStyle heading;
-    private final XSSFCellStyle label;
-    private final XSSFCellStyle wrapped;
     private final XSSFCellStyle headLeft;
     private final XSSFCellStyle headRight;
 
@@ -38,35 +35,17 @@ final class CellStyles {
         this.workbook = workbook;
         this.dayFormat = isRussian ? "dd.mm.yyyy" : "yyyy-mm-dd";
         this.title = style((short) 16, true, NAVY);
-        this.subtitle = style((short) 11, false, GREY);
         this.heading = style((short) 11, true, NAVY);
-        this.label = style(BODY_POINTS, false, GREY);
-        this.wrapped = style(BODY_POINTS, false, new byte[3]);
         this.headLeft = head(HorizontalAlignment.LEFT);
         this.headRight = head(HorizontalAlignment.RIGHT);
-        label.setVerticalAlignment(VerticalAlignment.TOP);
-        wrapped.setVerticalAlignment(VerticalAlignment.TOP);
-        wrapped.setWrapText(true);
     }
 
     XSSFCellStyle title() {
         return title;
     }
 
-    XSSFCellStyle subtitle() {
-        return subtitle;
-    }
-
     XSSFCellStyle heading() {
         return heading;
-    }
-
-    XSSFCellStyle label() {
-        return label;
-    }
-
-    XSSFCellStyle wrapped() {
-        return wrapped;
     }
 
     XSSFCellStyle headLeft() {
@@ -78,26 +57,23 @@ final class CellStyles {
     }
 
     /** Writes text; a leading {@code =} stays a character. */
-    void text(XSSFSheet sheet, int line, int column, String text, XSSFCellStyle style) {
-        XSSFCell cell = cell(sheet, line, column);
+    void text(Sheet sheet, int line, int column, String text, XSSFCellStyle style) {
+        org.apache.poi.ss.usermodel.Cell cell = cell(sheet, line, column);
         cell.setCellValue(text);
         cell.setCellStyle(style);
     }
 
     /** Writes a cell of a table with its own type. */
-    void cell(XSSFSheet sheet, int line, int column, Cell content, Alignment alignment) {
-        XSSFCell cell = cell(sheet, line, column);
+    void cell(Sheet sheet, int line, int column, Cell content, Alignment alignment) {
+        org.apache.poi.ss.usermodel.Cell cell = cell(sheet, line, column);
+        number(content).ifPresent(cell::setCellValue);
         if (content instanceof Cell.Figure figure) {
-            cell.setCellValue(figure.value().doubleValue());
             cell.setCellStyle(body(numberFormat(figure.value().scale()), alignment));
-        } else if (content instanceof Cell.Day day) {
-            cell.setCellValue(day.day());
+        } else if (content instanceof Cell.Day) {
             cell.setCellStyle(body(dayFormat, alignment));
-        } else if (content instanceof Cell.DateTime dateTime) {
-            cell.setCellValue(dateTime.time());
+        } else if (content instanceof Cell.DateTime) {
             cell.setCellStyle(body(dayFormat + " hh:mm:ss.000", alignment));
-        } else if (content instanceof Cell.Span span) {
-            cell.setCellValue(span.span().toMillis() / DAY_MILLIS);
+        } else if (content instanceof Cell.Span) {
             cell.setCellStyle(body("[h]:mm:ss", alignment));
         } else if (content instanceof Cell.Text text) {
             cell.setCellValue(text.text());
@@ -108,8 +84,22 @@ final class CellStyles {
         }
     }
 
-    private static XSSFCell cell(XSSFSheet sheet, int line, int column) {
-        XSSFRow row = sheet.getRow(line);
+    /** The number that Excel stores for a figure or a time. */
+    static Optional<Double> number(Cell content) {
+        if (content instanceof Cell.Figure figure) {
+            return Optional.of(figure.value().doubleValue());
+        }
+        if (content instanceof Cell.Day day) {
+            return Optional.of(DateUtil.getExcelDate(day.day()));
+        }
+        if (content instanceof Cell.DateTime dateTime) {
+            return Optional.of(DateUtil.getExcelDate(dateTime.time()));
+        }
+        return content instanceof Cell.Span span ? Optional.of(span.span().toMillis() / DAY_MILLIS) : Optional.empty();
+    }
+
+    private static org.apache.poi.ss.usermodel.Cell cell(Sheet sheet, int line, int column) {
+        Row row = sheet.getRow(line);
         return (row == null ? sheet.createRow(line) : row).createCell(column);
     }
 

@@ -38,11 +38,9 @@ final class NativeChart {
     private static final double THIN_POINTS = 0.75;
     private static final XDDFColor GRID = XDDFColor.from(new byte[] {(byte) 0xDD, (byte) 0xE1, (byte) 0xE5});
 
-    private final XSSFChart chart;
     private final XDDFChartData data;
 
-    private NativeChart(XSSFChart chart, XDDFChartData data) {
-        this.chart = chart;
+    private NativeChart(XDDFChartData data) {
         this.data = data;
     }
 
@@ -73,7 +71,7 @@ final class NativeChart {
         }
         XDDFChartData data = picture.createData(type(chart), bottom, left);
         data.setVaryColors(false);
-        return new NativeChart(picture, data);
+        return new NativeChart(data);
     }
 
     void add(XDDFDataSource<?> steps, XDDFNumericalDataSource<Double> values, String name, SeriesColor tone) {
@@ -103,7 +101,10 @@ final class NativeChart {
         if (data instanceof XDDFScatterChartData scatter) {
             scatter.setStyle(ScatterStyle.LINE);
         }
-        chart.plot(data);
+        // XSSFChart.plot would also copy the values into a workbook of its own.
+        for (int i = 0; i < data.getSeriesCount(); i++) {
+            data.getSeries(i).plot();
+        }
     }
 
     private static ChartTypes type(Chart chart) {

@@ -7,8 +7,11 @@ import io.landfall.report.template.Outline.Block;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import org.apache.commons.compress.archivers.zip.Zip64Mode;
+import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.ss.util.WorkbookUtil;
+import org.apache.poi.xssf.streaming.SXSSFWorkbook;
 import org.apache.poi.xssf.usermodel.XSSFSheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 
@@ -22,31 +25,34 @@ public final class WorkbookReport {
     static final int WIDEST = 60;
 
     private static final int WIDTH_UNIT = 256;
+    private static final int ROWS_IN_MEMORY = 10;
 
+    private final SXSSFWorkbook streamed;
     private final XSSFWorkbook workbook;
     private final CellStyles styles;
     private final String title;
 
-    private WorkbookReport(XSSFWorkbook workbook, String title, boolean isRussian) {
-        this.workbook = workbook;
+    private WorkbookReport(SXSSFWorkbook streamed, String title, boolean isRussian) {
+        this.streamed = streamed;
+        this.workbook = streamed.getXSSFWorkbook();
         this.styles = new CellStyles(workbook, isRussian);
         this.title = title;
     }
 
     /** Writes the workbook of a document. */
     public static void write(String title, Outline document, OutputStream target) throws IOException {
-        try (XSSFWorkbook workbook = new XSSFWorkbook()) {
-            WorkbookReport report = new WorkbookReport(workbook, title, document.isRussian());
+        try (SXSSFWorkbook streamed = new SXSSFWorkbook(new XSSFWorkbook(), ROWS_IN_MEMORY, false, true)) {
+            XSSFWorkbook workbook = streamed.getXSSFWorkbook();
+            WorkbookReport report = new WorkbookReport(streamed, title, document.isRussian());
             report.tables(document.blocks());
             if (!document.charts().isEmpty()) {
                 XSSFSheet pictures = report.sheet(document.isRussian() ? "Графики" : "Charts");
-                new ChartSheets(workbook, report.styles)
-                        .draw(
-                                document.charts(),
-                                pictures,
-                                report.sheet(document.isRussian() ? "Данные графиков" : "Chart data"));
+                XSSFSheet data = report.sheet(document.isRussian() ? "Данные графиков" : "Chart data");
+                new ChartSheets(pictures, streamed.getSheet(data.getSheetName()), report.styles)
+                        .draw(document.charts());
+                workbook.setActiveSheet(0);
                 if (document.charts().stream().allMatch(HeatChart.class::isInstance)) {
-                    workbook.removeSheetAt(workbook.getSheetIndex(pictures)); // their data has the colours
+                    streamed.removeSheetAt(workbook.getSheetIndex(pictures)); // their data has the colours
                 }
             }
             if (workbook.getNumberOfSheets() == 0) {
@@ -55,7 +61,8 @@ public final class WorkbookReport {
             report.remarks(document.remarks());
             workbook.getProperties().getCoreProperties().setTitle(title);
             workbook.getProperties().getCoreProperties().setCreator("Landfall");
-            workbook.write(target);
+            streamed.setZip64Mode(Zip64Mode.AsNeeded); // older versions of LibreOffice cannot read ZIP64
+            streamed.write(target);
         }
     }
 
@@ -91,7 +98,8 @@ public final class WorkbookReport {
 
     /** Writes them below the tables of the first sheet. */
     private void remarks(List<String> remarks) {
-        XSSFSheet sheet = workbook.getSheetAt(0);
+        Sheet sheet =
+                streamed.getSheetAt(0).getPhysicalNumberOfRows() > 0 ? streamed.getSheetAt(0) : workbook.getSheetAt(0);
         int line = sheet.getLastRowNum() + 2;
         for (String remark : remarks) {
             styles.text(sheet, line++, 0, remark, styles.heading());
@@ -135,7 +143,8 @@ public final class WorkbookReport {
             String suffix = " (" + n + ")";
             candidate = name.substring(0, Math.min(name.length(), 31 - suffix.length())) + suffix;
         }
-        XSSFSheet sheet = workbook.createSheet(candidate);
+        streamed.createSheet(candidate);
+        XSSFSheet sheet = workbook.getSheet(candidate);
         sheet.setDisplayGridlines(false);
         sheet.setFitToPage(true);
         sheet.getPrintSetup().setPaperSize(org.apache.poi.ss.usermodel.PrintSetup.A4_PAPERSIZE);
