@@ -3,8 +3,8 @@
 SELECT c.station, date_format(c.month, if(language = 'ru', 'MM.yyyy', 'yyyy-MM')) AS month, coalesce(g.days, 0) AS days,
        coalesce(g.missing, day(last_day(c.month))) AS missing,
        CASE WHEN g.missing <= 10 AND g.longest < 5 THEN f.sum_of_means / f.means END AS mean, f.lowest, f.highest,
-       CASE WHEN g.missing = 0 THEN f.precipitation END AS precipitation, r.wettest.day AS wettest,
-       r.wettest.amount AS most,
+       CASE WHEN g.missing = 0 THEN f.precipitation END AS precipitation,
+       CASE WHEN r.wettest.amount > 0 THEN r.wettest.day END AS wettest, r.wettest.amount AS most,
        CASE WHEN g.missing <= 10 AND g.longest < 5 THEN f.sum_of_winds / f.winds END AS wind, f.storm, w.weather
 FROM (SELECT station, explode(sequence(first, last, INTERVAL 1 MONTH)) AS month
       FROM (SELECT DISTINCT station FROM figures) CROSS JOIN (SELECT min(month) AS first, max(month) AS last FROM figures)) c

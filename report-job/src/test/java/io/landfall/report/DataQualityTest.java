@@ -80,6 +80,19 @@ class DataQualityTest {
                 .as("no row was stored")
                 .contains("Depth|0|0|–", "c.csv|stored|2|0|2|–")
                 .anyMatch(line -> line.startsWith("Depth|") && line.endsWith("|2|too deep"));
+
+        FileRef large = TestWarehouse.file("wells", "d.csv", 1);
+        warehouse.seal(
+                large,
+                new RowCounts(3000, 3000, 0, 0),
+                Map.of(),
+                warehouse.part(
+                        large,
+                        0,
+                        "SELECT nullif(i, 0)::DOUBLE AS depth, if(i = 0, 'x', NULL) AS remark FROM range(3000) t(i)"));
+        assertThat(texts(folder, (Ready) job.run(new ReportScope.FileReport(large))))
+                .as("rounding hides no row")
+                .contains("Depth|2999|1|99.9", "remark|1|2999|0.1");
     }
 
     /** Files of the tests are sealed a few seconds after the first midnight of 1970. */
