@@ -36,6 +36,13 @@ class BodyRowsTest {
         assertThat(reading.trial().parameters()).isEqualTo(Map.of("title.1", "Sales", "title.Station", "27612"));
     }
 
+    @Test
+    void keepsThePunctuationOfTitles() throws IOException {
+        Reading reading = Reading.of(ASK, "Rig 4, run 17\nStation:, 27612\nSite,Coast\n\n" + HEADER + BODY);
+        assertThat(reading.trial().parameters())
+                .isEqualTo(Map.of("title.1", "Rig 4, run 17", "title.Station", "27612", "title.Site", "Coast"));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

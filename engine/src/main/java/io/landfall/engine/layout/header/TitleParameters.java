@@ -23,7 +23,7 @@ public final class TitleParameters {
         Map<String, String> parameters = new TreeMap<>();
         for (Row row : titles) {
             List<String> texts = row.texts();
-            String line = HeaderKey.tidy(String.join(" ", texts)).replaceFirst("^[#/ ]+", "");
+            String line = HeaderKey.tidy(joined(row)).replaceFirst("^[#/ ]+", "");
             if (line.isEmpty()
                     || Delimiters.isDeclaration(row)
                     || Remarks.isSeparator(row)
@@ -39,5 +39,21 @@ public final class TitleParameters {
             }
         }
         return parameters;
+    }
+
+    /** A delimiter with a space behind it is punctuation, as in {@code Rig 4; run 17}; it becomes a comma. */
+    private static String joined(Row row) {
+        StringBuilder line = new StringBuilder();
+        for (int field = 0; field < row.size(); field++) {
+            if (!row.isBlank(field)) {
+                boolean isPunctuation = !row.isOfSheet()
+                        && row.cells().get(field).startsWith(" ")
+                        && !line.isEmpty()
+                        && ":=,;#/".indexOf(line.charAt(line.length() - 1)) < 0
+                        && ":=".indexOf(row.text(field).charAt(0)) < 0;
+                line.append(isPunctuation ? ", " : " ").append(row.text(field));
+            }
+        }
+        return line.toString().strip();
     }
 }
