@@ -2,8 +2,11 @@ package io.landfall.chaos.run;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -64,12 +67,17 @@ enum BadRelease {
         }
         try (ClassFileLocator classes = new ClassFileLocator.Compound(locators)) {
             TypePool types = TypePool.Default.of(classes);
-            new ByteBuddy()
+            byte[] broken = new ByteBuddy()
                     .redefine(types.describe(type).resolve(), classes)
                     .method(ElementMatchers.named(method).and(ElementMatchers.not(ElementMatchers.isBridge())))
                     .intercept(ExceptionMethod.throwing(IllegalStateException.class, message))
                     .make(types)
-                    .inject(good.toFile(), bad.toFile());
+                    .getBytes();
+            Files.copy(good, bad, StandardCopyOption.REPLACE_EXISTING);
+            // Unlike Byte Buddy, the file system does not compress all other entries again.
+            try (FileSystem jar = FileSystems.newFileSystem(bad)) {
+                Files.write(jar.getPath(type.replace('.', '/') + ".class"), broken);
+            }
         }
         return bad;
     }
