@@ -5,6 +5,7 @@ SELECT 'wells' AS _table, * FROM wells;
 SELECT 'wells_sites' AS _table, * FROM wells_sites;
 SELECT 'weather' AS _table, * FROM weather;
 SELECT 'doors' AS _table, * FROM doors;
+SELECT 'orders' AS _table, * FROM orders;
 SELECT 'rejects' AS _table, * FROM rejects;
 SELECT 'parameters' AS _table, * FROM parameters;
 SELECT 'files' AS _table, * FROM files WHERE dataset <> 'readings';

@@ -86,6 +86,11 @@ public final class LocalCluster implements AutoCloseable {
         return environment.getOrDefault(setting.variable(), setting.defaultValue());
     }
 
+    /** Changes a setting, for processes that start from now on. */
+    public void set(Setting setting, String value) {
+        environment.put(setting.variable(), value);
+    }
+
     /** Gives a setting its default, for processes that start from now on. */
     public void unset(Setting setting) {
         environment.remove(setting.variable());

@@ -52,6 +52,12 @@ record InterfaceTrial(RestoredSystem system) {
         String[] sides = line.split(ARROW, 2);
         String[] request = sides[0].split(" ", 3);
         HttpResponse<String> answer = system.page(request[0], request[1], request.length > 2 ? request[2] : "");
+        String late = answer.headers().firstValue("Location").orElse("");
+        if (late.startsWith("/commands/")) {
+            eventually(() -> assertThat(system.page("GET", late, "").headers().firstValue("Location"))
+                    .isEmpty());
+            answer = system.page("GET", late, "");
+        }
         assertThat(answer.statusCode() + " "
                         + answer.headers().firstValue("Content-Type").orElse(""))
                 .as("%s: %.200s", sides[0], answer.body())

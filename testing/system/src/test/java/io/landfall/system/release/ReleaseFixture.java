@@ -37,7 +37,7 @@ record ReleaseFixture(String version) {
         return lines;
     }
 
-    /** Writes the folders {@code backup}, {@code savepoint}, {@code inbox} and {@code datasets}, with the files' times. */
+    /** Writes the folders {@code backup}, {@code savepoint}, {@code inbox}, {@code datasets} and perhaps {@code outbox}, with the files' times. */
     void unpack(Path folder) throws IOException, InterruptedException {
         Process tar = new ProcessBuilder("tar", "-xzf", file("data.tar.gz").toString(), "-C", folder.toString())
                 .redirectErrorStream(true)

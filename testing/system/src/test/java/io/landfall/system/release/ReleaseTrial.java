@@ -66,7 +66,8 @@ abstract class ReleaseTrial {
     @Test
     @Order(1)
     void finishesTheFileInWhichTheReleaseWasStopped() throws Exception {
-        awaitValue("SELECT count(*) || ' ' || sum(n) FROM readings", READINGS + " " + READINGS * (READINGS + 1) / 2);
+        system.awaitValue(
+                "SELECT count(*) || ' ' || sum(n) FROM readings", READINGS + " " + READINGS * (READINGS + 1) / 2);
 
         JobStatus job = system.cluster().status().job();
         assertThat(job.restarts()).isZero();
@@ -78,8 +79,8 @@ abstract class ReleaseTrial {
     @Test
     @Order(2)
     void publishesTheSameRowsInPostgresql() throws Exception {
-        awaitValue("SELECT count(*) || ' ' || sum(amount) FROM sales", "8 1351.50");
-        awaitValue("SELECT count(*) || ' ' || sum(pieces) FROM stock", "2 31");
+        system.awaitValue("SELECT count(*) || ' ' || sum(amount) FROM sales", "8 1351.50");
+        system.awaitValue("SELECT count(*) || ' ' || sum(pieces) FROM stock", "2 31");
         String queries = Files.readString(release.file("tables.sql"));
         eventually(() -> {
             Said rows = system.script().run("landfall", queries, "sql", "--json");
@@ -148,7 +149,7 @@ abstract class ReleaseTrial {
 
         system.succeed("resume", "visits");
 
-        awaitValue("SELECT sum(visitors) FROM visits", "12");
+        system.awaitValue("SELECT sum(visitors) FROM visits", "12");
         assertThat(text(system.awaitReport("visits"))).contains("Rows: 2 ");
     }
 
@@ -161,23 +162,26 @@ abstract class ReleaseTrial {
 
         system.succeed("accept", "rivers");
 
-        awaitValue("SELECT sum(level)::int FROM rivers", "8");
+        system.awaitValue("SELECT sum(level)::int FROM rivers", "8");
     }
 
     /** One file has a correction of the release, which must stay. The other shares its raw copy and its parts. */
     @Test
     @Order(6)
-    void storesCorrectionsOfOldRejectedRows() throws Exception {
+    void continuesWhatPeopleCorrectedAndDecided() throws Exception {
         String corrections = "_file,_generation,_row,amount\nmarch.csv,2,4,80\nsmall-3.csv,1,2,9\n";
 
         assertThat(system.page("PUT", "/inbox/sales/sales.rejects-2.csv", corrections)
                         .statusCode())
                 .isEqualTo(204);
 
-        awaitValue("SELECT count(*) || ' ' || sum(amount) FROM sales", "10 1440.50");
-        awaitValue("SELECT string_agg(value, ' ') FROM rejects WHERE dataset = 'sales'", "2024-04-31");
+        system.awaitValue("SELECT count(*) || ' ' || sum(amount) FROM sales", "10 1440.50");
+        system.awaitValue("SELECT string_agg(value, ' ') FROM rejects WHERE dataset = 'sales'", "2024-04-31");
         eventually(() -> assertThat(system.chat(GUEST).toString()).contains("march.csv"));
         assertThat(system.chat(GUEST).toString()).doesNotContain("queued.csv");
+        if (OfficeData.isIn(release)) {
+            new OfficeData(system, release).check();
+        }
     }
 
     @Test
@@ -202,10 +206,10 @@ abstract class ReleaseTrial {
     @Order(8)
     void answersOnTheSameRoutes() throws Exception {
         new InterfaceTrial(system).checkRoutes(release.lines("routes.txt"));
-    }
-
-    private static void awaitValue(String query, String expected) throws Exception {
-        eventually(() -> assertThat(system.value(query)).as(query).isEqualTo(expected));
+        if (OfficeData.isIn(release)) {
+            system.turnOnLogins();
+            new InterfaceTrial(system).checkRoutes(release.lines("login-routes.txt"));
+        }
     }
 
     /** With a file's id in {@code _file}, whose number depends on the order of publishing. */
@@ -237,7 +241,7 @@ abstract class ReleaseTrial {
     }
 
     /** The paragraphs and cells of a DOCX, each followed by a space. */
-    private static String text(Path document) throws IOException {
+    static String text(Path document) throws IOException {
         try (ZipFile zip = new ZipFile(document.toFile())) {
             byte[] xml = zip.getInputStream(zip.getEntry("word/document.xml")).readAllBytes();
             return new String(xml, StandardCharsets.UTF_8)

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.settings.Setting;
+import io.landfall.deployer.Release;
+import io.landfall.deployer.ReleaseStore;
 import io.landfall.deployer.backup.Restore;
 import io.landfall.deployer.flink.JobControl;
 import io.landfall.deployer.terminal.Terminal;
@@ -14,6 +16,7 @@ import io.landfall.local.process.ProcessSpec;
 import io.landfall.system.LocalCluster;
 import io.landfall.system.LocalCluster.Said;
 import java.io.IOException;
+import java.net.CookieManager;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -35,8 +38,10 @@ final class RestoredSystem implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .cookieHandler(new CookieManager())
+            .build();
     private final Path folder;
     private final LocalCluster cluster;
     private final LandfallScript script;
@@ -48,6 +53,8 @@ final class RestoredSystem implements AutoCloseable {
                 Map.of(
                         Setting.INBOX.variable(),
                         folder.resolve("inbox").toString(),
+                        Setting.OUTBOX.variable(),
+                        Files.createDirectories(folder.resolve("outbox")).toString(),
                         Setting.DATASETS.variable(),
                         folder.resolve("datasets").toString(),
                         Setting.SETTLE.variable(),
@@ -65,12 +72,15 @@ final class RestoredSystem implements AutoCloseable {
     }
 
     /** Starts everything but the collector, whose API and topic are not part of a backup. */
-    void start(ReleaseFixture release, boolean withSavepoint) throws IOException, InterruptedException {
+    void start(ReleaseFixture release, boolean withSavepoint) throws Exception {
         release.unpack(folder);
         succeed("up", "namenode", "datanode", "kafka", "jobmanager", "database");
         WebHdfs hdfs = cluster.system().webHdfs();
         new Restore(hdfs, new Terminal(System.out, System.err, false, false))
                 .read(Restore.find(folder.resolve("backup")));
+        // A fixture lacks its jar, which the deployer looks for as long as today's is the same.
+        Release today = Release.of(cluster.system().settings().home().jobJar());
+        new ReleaseStore(hdfs, folder.resolve("releases")).keep(today);
         if (withSavepoint) {
             try (Stream<Path> files = Files.list(folder.resolve("savepoint"))) {
                 for (Path file : files.toList()) {
@@ -83,6 +93,17 @@ final class RestoredSystem implements AutoCloseable {
         succeed(Stream.concat(Stream.of("up"), processes).toArray(String[]::new));
     }
 
+    void turnOnLogins() throws IOException, InterruptedException {
+        succeed("down", "bot");
+        cluster.set(Setting.WEB_ADDRESS, cluster.system().pageAddress().toString());
+        cluster.set(Setting.WEB_LISTEN, "127.0.0.1");
+        succeed("up", "bot");
+    }
+
+    Path inbox() {
+        return folder.resolve("inbox");
+    }
+
     LocalCluster cluster() {
         return cluster;
     }
@@ -92,7 +113,7 @@ final class RestoredSystem implements AutoCloseable {
     }
 
     Path outbox() {
-        return folder.resolve("var/outbox");
+        return folder.resolve("outbox");
     }
 
     /** The DOCX of a dataset's only report, once its JSON is there, which is written last. */
@@ -110,8 +131,12 @@ final class RestoredSystem implements AutoCloseable {
         return said.out();
     }
 
+    void awaitValue(String query, String expected) throws Exception {
+        eventually(() -> assertThat(value(query)).as(query).isEqualTo(expected));
+    }
+
     /** A single value from PostgreSQL; empty while the query fails, as it does before its table exists. */
-    String value(String query) throws IOException, InterruptedException {
+    private String value(String query) throws IOException, InterruptedException {
         HttpResponse<String> answer =
                 page("GET", "/tables/csv?question=" + URLEncoder.encode(query, StandardCharsets.UTF_8), "");
         return answer.statusCode() == 200
