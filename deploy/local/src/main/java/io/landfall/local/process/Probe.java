@@ -4,6 +4,7 @@ import io.landfall.contract.liveness.Heartbeat;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -67,7 +68,8 @@ public interface Probe {
         return () -> {
             // Without an HTTP client and a JSON parser, which would stay in the supervisor's memory.
             try (Socket socket = new Socket()) {
-                socket.connect(new InetSocketAddress("127.0.0.1", jobManager.port()), TIMEOUT_MILLIS);
+                socket.connect(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), jobManager.port()), TIMEOUT_MILLIS);
                 socket.setSoTimeout(TIMEOUT_MILLIS);
                 socket.getOutputStream()
                         .write(("GET /taskmanagers HTTP/1.0\r\nHost: 127.0.0.1:" + jobManager.port() + "\r\n\r\n")
