@@ -39,6 +39,7 @@ public final class CleanCommand implements Callable<Integer> {
             "outbox",
             "logs",
             "releases",
+            "class-archives",
             "tmp",
             "run",
             "chaos");

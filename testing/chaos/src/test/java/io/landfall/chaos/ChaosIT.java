@@ -90,7 +90,7 @@ class ChaosIT {
         assertThat(chaos.exitCode()).as(chaos.toString()).isZero();
         assertThat(chaos.out().strip().lines().reduce((line, next) -> next).orElseThrow())
                 .containsPattern(
-                        "arrived=\\d+ corrected=\\d+ duplicate=\\d+ failed=\\d+ withdrawn=\\d+ reprocessed=\\d+")
+                        "arrived=\\d+ corrected=\\d+ duplicate=\\d+ failed=\\d+ replaced=\\d+ withdrawn=\\d+ reprocessed=\\d+")
                 .endsWith("kills=4 wrong=0 seed=2");
         assertThat(ProcessHandle.current().descendants()).isEmpty();
     }
