@@ -78,6 +78,8 @@ customProperties:
       title: {ru: Суточные наблюдения}
       labels:
         location: {ru: Станция}
+        date: {ru: День}
+        weather: {ru: Погода}
         precipitation: {ru: Осадки (мм)}
         temp_max: {ru: Наибольшая температура (°C)}
         temp_min: {ru: Наименьшая температура (°C)}

@@ -57,6 +57,7 @@ customProperties:
       form: climate-summary
       title: {ru: Часовые климатические нормы}
       labels:
+        time: {ru: Местное время}
         pressure: {ru: Давление (гПа)}
         temperature: {ru: Температура (°C)}
         wind: {ru: Ветер (м/с)}

@@ -1,2 +1,3 @@
--- No row if the table has no times.
-SELECT CAST(min(time) AS DATE) AS first_day, CAST(max(time) AS DATE) AS last_day FROM rows HAVING count(time) > 0
+-- No row if the table has no dates. Times without a date count from 1970-01-01.
+SELECT * FROM (SELECT CAST(min(time) AS DATE) AS first_day, CAST(max(time) AS DATE) AS last_day FROM rows)
+WHERE first_day <> DATE '1970-01-01' OR last_day > DATE '1970-01-02'

@@ -155,4 +155,13 @@ class NightFlightTest {
     private List<String> lines(ReportOutcome outcome) {
         return DocumentTexts.docx(document(outcome));
     }
+
+    @Test
+    void aTableSummaryOfTimesWithoutADateHasNoPeriodAndAddsNoHeights() throws Exception {
+        ReportJob job = job(Path.of("../reports"), "form: table-summary, language: en, columns: {time: clock}");
+
+        assertThat(lines(job.run(new ReportScope.FileReport(seal(1)))))
+                .noneMatch(line -> line.contains("1970"))
+                .anyMatch(line -> line.endsWith("|8|–|35.00|0|70"));
+    }
 }

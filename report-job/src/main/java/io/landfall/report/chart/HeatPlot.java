@@ -59,7 +59,10 @@ final class HeatPlot {
      * @param width of the whole picture in points; names that would not fit are shortened
      */
     static XYPlot of(HeatChart chart, double width) {
-        int letters = (int) Math.max(SHORTEST, width * SHARE / chart.columns().size() / ChartRenderer.POINTS_A_LETTER);
+        boolean upwards = chart.lettersUpwards() > 0;
+        int letters = upwards
+                ? chart.lettersUpwards()
+                : (int) Math.max(SHORTEST, width * SHARE / chart.columns().size() / ChartRenderer.POINTS_A_LETTER);
         String[] names =
                 chart.columns().stream().map(name -> shortened(name, letters)).toArray(String[]::new);
         DefaultXYZDataset cells = new DefaultXYZDataset();
@@ -72,6 +75,7 @@ final class HeatPlot {
         renderer.setPaintScale(shades(chart));
         SymbolAxis columns = axis(chart.xTitle(), names);
         SymbolAxis rows = axis(chart.yTitle(), chart.rows().toArray(String[]::new));
+        columns.setVerticalTickLabels(upwards);
         rows.setInverted(true);
         XYPlot plot = new XYPlot(cells, columns, rows, renderer);
         plot.setBackgroundPaint(Color.WHITE);

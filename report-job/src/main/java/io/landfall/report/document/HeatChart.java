@@ -16,6 +16,10 @@ public record HeatChart(
         String title, String xTitle, String yTitle, List<String> columns, List<String> rows, List<Cell> cells)
         implements Chart {
 
+    private static final int MAX_COLUMNS_ACROSS = 4;
+    private static final int MAX_LETTERS_ACROSS = 8;
+    private static final int MAX_LETTERS_UPWARDS = 30;
+
     /** A value at a place, which counts from 0. */
     public record Cell(int column, int row, double value) {}
 
@@ -32,6 +36,14 @@ public record HeatChart(
     @Override
     public boolean isEmpty() {
         return cells.isEmpty();
+    }
+
+    /** How many letters of the columns' names are written upwards; 0 if they are few or short enough to be written across. */
+    public int lettersUpwards() {
+        int longest = columns.stream().mapToInt(String::length).max().orElse(0);
+        return columns.size() <= MAX_COLUMNS_ACROSS || longest <= MAX_LETTERS_ACROSS
+                ? 0
+                : Math.min(MAX_LETTERS_UPWARDS, longest);
     }
 
     /** The highest value. */

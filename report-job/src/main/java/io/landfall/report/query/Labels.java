@@ -1,6 +1,7 @@
 package io.landfall.report.query;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.SummedHeaders;
 import java.util.ArrayList;
@@ -61,11 +62,18 @@ final class Labels {
                 && (!contract.preprocess().isEmpty() || contract.sql().isPresent());
     }
 
-    /** Unless the contract says so, prices, ratios and readings don't. */
+    /** Unless the contract says so, prices, ratios and readings don't. In a recording, neither does a column of unknown meaning. */
     private boolean addsUp(Column column) {
         return source.contract().overview().sums().contains(column.name())
                 || !(SummedHeaders.isNeverSummed(column.title())
+                        || (isRecording() && !SummedHeaders.isSummed(column.title()))
                         || UNIT_OF_READINGS.matcher(column.unit().orElse("")).matches());
+    }
+
+    private boolean isRecording() {
+        String time = source.binding().columns().get("time");
+        return source.contract().columns().stream()
+                .anyMatch(column -> column.name().equals(time) && column.type() instanceof ColumnType.Time);
     }
 
     List<Row> rows() {

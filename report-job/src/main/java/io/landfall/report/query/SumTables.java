@@ -194,8 +194,20 @@ final class SumTables {
                         && !SummedHeaders.isCode(column.title()))
                 .filter(column -> rows.stored(column.name()).isPresent())
                 .flatMap(rows::byUnit)
-                .limit(MAX_AVERAGES)
                 .toList();
+        List<Row> listed = new ArrayList<>(averages(numbers.subList(0, Math.min(MAX_AVERAGES, numbers.size()))));
+        if (numbers.size() > MAX_AVERAGES) {
+            listed.add(RowFactory.create(
+                    said(Message.of("totals.unlisted").with("count", numbers.size() - MAX_AVERAGES)),
+                    0,
+                    null,
+                    null,
+                    null));
+        }
+        return listed;
+    }
+
+    private List<Row> averages(List<Measure> numbers) {
         if (numbers.isEmpty()) {
             return List.of();
         }

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 public final class FormCharts {
     private static final double POINTS_A_CENTIMETRE = 72 / 2.54;
     private static final double FIELD_EDGES = 2;
+    private static final double FIELD_LETTER = 0.18;
     private static final double FIELD_ROW = 0.45;
     private static final double MAX_FIELD_HEIGHT = 20;
 
@@ -45,7 +46,9 @@ public final class FormCharts {
         }
         double height = POINTS_A_CENTIMETRE
                 * (made.get(0) instanceof HeatChart cells
-                        ? Math.min(MAX_FIELD_HEIGHT, FIELD_EDGES + cells.rows().size() * FIELD_ROW)
+                        ? Math.min(
+                                MAX_FIELD_HEIGHT,
+                                FIELD_EDGES + cells.rows().size() * FIELD_ROW + cells.lettersUpwards() * FIELD_LETTER)
                         : chart.height());
         return Optional.of(new Picture(
                 made, height, () -> ChartPicture.png(made, width, height, Locale.forLanguageTag(language))));
