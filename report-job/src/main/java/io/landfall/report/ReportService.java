@@ -86,7 +86,7 @@ public final class ReportService {
                     settings.uri(Setting.HDFS),
                     settings.text(Setting.SPARK_MASTER),
                     settings.path(Setting.OUTBOX));
-            service.run(new BetweenReports(spark::uses, warmUp::run, IdleHeap::shrink));
+            service.run(new BetweenReports(spark::uses, warmUp::run, System::gc));
         } finally {
             ended.countDown();
         }

@@ -42,7 +42,7 @@ final class ServiceProcesses {
                 .jvm(defaults.onlyRowsOptimised())
                 .jvm("@" + settings.home().jdkOpenings("report"))
                 .jvm("@" + settings.home().sparkMetrics())
-                .jvm("-Xms192m", "-Xmx1g", "-XX:-ShrinkHeapInSteps")
+                .jvm("-Xms192m", "-Xmx1g")
                 .environment(settings.forParts())
                 .heartbeat()
                 .prepare(() -> defaults.hdfsStorage().writeClientConfiguration(defaults.folder("report")))
