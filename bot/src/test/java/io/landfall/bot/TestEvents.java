@@ -2,6 +2,7 @@ package io.landfall.bot;
 
 import io.landfall.bot.database.Database;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.event.DeploymentStep;
 import io.landfall.contract.event.EventData;
@@ -310,7 +311,7 @@ public final class TestEvents {
                         file.fileId(),
                         Message.text("which rows are right?"),
                         List.of(
-                                new Question.Choice("a", Message.text("these"), columns, rows),
-                                new Question.Choice("b", Message.text("those"), columns, rows))));
+                                new Question.Choice(Replacing.REPLACE, Message.text("these"), columns, rows),
+                                new Question.Choice(Replacing.ADD, Message.text("those"), columns, rows))));
     }
 }
