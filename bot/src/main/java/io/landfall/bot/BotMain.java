@@ -10,7 +10,6 @@ import io.landfall.bot.event.ConsumeEvents;
 import io.landfall.bot.event.KafkaEventSink;
 import io.landfall.bot.metrics.BotMetrics;
 import io.landfall.bot.report.OutboxDocuments;
-import io.landfall.bot.telegram.BotIdentity;
 import io.landfall.bot.telegram.PollUpdates;
 import io.landfall.bot.telegram.TelegramApi;
 import io.landfall.bot.telegram.TokenRefusedException;
@@ -122,12 +121,12 @@ public final class BotMain {
             ConsumeEvents events,
             ShutdownSignal shutdown)
             throws InterruptedException, TokenRefusedException {
-        Optional<BotIdentity> identity = ask(settings, shutdown, api::identity);
-        if (identity.isEmpty()
+        Optional<String> userName = ask(settings, shutdown, api::userName);
+        if (userName.isEmpty()
                 || ask(settings, shutdown, () -> showMenus(settings, api, bot)).isEmpty()) {
             return;
         }
-        String name = identity.get().name();
+        String name = userName.get();
         LOG.info(
                 "bot: @{} for {} people, subscribed chats {}",
                 name,

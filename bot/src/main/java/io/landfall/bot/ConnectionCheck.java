@@ -35,7 +35,7 @@ public final class ConnectionCheck {
         WebHdfsFiles hdfs = WebHdfsFiles.at(settings.webHdfs(), settings.hdfs());
         try (TelegramApi api =
                 new TelegramApi(settings.token(), settings.api(), new OutboxDocuments(settings.outbox()), hdfs)) {
-            return "the token is that of @" + api.identity().name();
+            return "the token is that of @" + api.userName();
         } catch (UnreachableException e) {
             throw new IOException(
                     settings.api() + " does not answer (" + e.getMessage()

@@ -125,7 +125,7 @@ class TelegramWaysTest {
                 assertThat(telegram.clients).containsExactly(ProxyServer.CLIENT);
             }
             try (TelegramApi api = api(server(Map.of("LANDFALL_PROXY", address, "LANDFALL_PROXY_PASSWORD", "wrong")))) {
-                assertThatThrownBy(api::identity)
+                assertThatThrownBy(api::userName)
                         .isInstanceOf(UnreachableException.class)
                         .hasMessageNotContaining(TOKEN);
             }

@@ -34,7 +34,6 @@ import org.telegram.telegrambots.meta.api.methods.updatingmessages.EditMessageTe
 import org.telegram.telegrambots.meta.api.objects.InputFile;
 import org.telegram.telegrambots.meta.api.objects.LinkPreviewOptions;
 import org.telegram.telegrambots.meta.api.objects.ReplyParameters;
-import org.telegram.telegrambots.meta.api.objects.User;
 import org.telegram.telegrambots.meta.api.objects.commands.BotCommand;
 import org.telegram.telegrambots.meta.api.objects.commands.scope.BotCommandScope;
 import org.telegram.telegrambots.meta.api.objects.commands.scope.BotCommandScopeChat;
@@ -80,11 +79,10 @@ public final class TelegramApi implements Messenger, FileSource, AutoCloseable {
         this.files = server.address().resolve("/file/bot" + token + "/");
     }
 
-    /** Asks who the token belongs to. */
-    public BotIdentity identity() throws TokenRefusedException, UnreachableException {
+    /** Asks for the user name of the bot that the token belongs to, without {@code @}. */
+    public String userName() throws TokenRefusedException, UnreachableException {
         try {
-            User me = client.execute(new GetMe());
-            return new BotIdentity(me.getId(), me.getUserName());
+            return client.execute(new GetMe()).getUserName();
         } catch (TelegramApiException e) {
             if (code(e) == UNAUTHORIZED || code(e) == NOT_FOUND) {
                 throw new TokenRefusedException(
@@ -168,7 +166,7 @@ public final class TelegramApi implements Messenger, FileSource, AutoCloseable {
 
     private boolean answers() {
         try {
-            identity();
+            userName();
             return true;
         } catch (TokenRefusedException | UnreachableException e) {
             return false;
