@@ -10,6 +10,7 @@ import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.generator.HostileArchives;
+import io.landfall.generator.PackedBytes;
 import io.landfall.job.arrival.FileNameCodec;
 import io.landfall.job.arrival.InboxSource;
 import io.landfall.job.config.JobContracts;
@@ -56,6 +57,7 @@ class HostileInboxTest {
     private static final Duration DEADLINE = Duration.ofMinutes(5);
     private static final int NAMES = 130;
     private static final int LINKS = 20;
+    private static final String BOMB_OF_ROWS = "rows.csv.zst";
     private static final String SECRET = "what no link may bring in";
 
     /** Of names; U+FFFD and two hex digits are a byte that is no UTF-8. */
@@ -149,9 +151,8 @@ class HostileInboxTest {
             Map<FileRef, LedgerEntry> ledger = closed(hdfs, job);
             assertThat(job.getJobStatus().get()).isEqualTo(JobStatus.RUNNING);
             assertThat(ledger)
-                    .allSatisfy((file, entry) -> assertThat(outcome(entry))
-                            .as(file.name())
-                            .isIn(expected.getOrDefault(file, ""), sooner(expected.getOrDefault(file, ""))));
+                    .allSatisfy((file, entry) ->
+                            assertThat(outcome(entry)).as(file.name()).isIn(allowed(file)));
             assertThat(ledger.get(cells))
                     .extracting(LedgerEntry::rows, LedgerEntry::rejectsByRule)
                     .containsExactly(new RowCounts(3, 2, 1, 0), Map.of("a:pattern", 1L));
@@ -248,12 +249,15 @@ class HostileInboxTest {
             String reason = archive.getKey().substring(0, archive.getKey().indexOf(':'));
             expected.put(ref("archives", name), reason.isEmpty() ? "sealed" : "failed: " + reason);
         }
+        String rows = "a;b\n" + ("x".repeat(100) + ";1\n").repeat(1_000_000);
+        Files.write(dataset.resolve(BOMB_OF_ROWS), PackedBytes.zstd(rows.getBytes(StandardCharsets.UTF_8)));
+        expected.put(ref("archives", BOMB_OF_ROWS), "failed: expansion");
     }
 
     /** What would make events larger than Kafka takes, if they quoted or listed all of it. */
     private void large(Path dataset) throws IOException {
         Files.writeString(dataset.resolve("header.csv"), "a".repeat(2_000_000) + ";b\n1;2\n");
-        expected.put(ref("archives", "header.csv"), "failed: missing-columns");
+        expected.put(ref("archives", "header.csv"), "failed: question"); // whether it is a new name of the column
         zip(dataset, "many.zip", 300, "sealed");
         zip(dataset, "too-many.zip", 10_000, "failed: too-many-entries");
     }
@@ -343,9 +347,12 @@ class HostileInboxTest {
         return ledger;
     }
 
-    /** A bomb of zeros is a record without an end, and often refused as one before it unpacks too far. */
-    private static String sooner(String outcome) {
-        return outcome.equals("failed: expansion") ? "failed: record-too-long" : outcome;
+    /** A bomb of zeros is no text and has no end of a record, so it is often refused before it unpacks too far. */
+    private List<String> allowed(FileRef file) {
+        String outcome = expected.getOrDefault(file, "");
+        return outcome.equals("failed: expansion") && !file.name().equals(BOMB_OF_ROWS)
+                ? List.of(outcome, "failed: record-too-long", "failed: charset-unsure")
+                : List.of(outcome);
     }
 
     private static String outcome(LedgerEntry entry) {
