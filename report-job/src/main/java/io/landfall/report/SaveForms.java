@@ -30,7 +30,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -215,8 +214,7 @@ final class SaveForms implements FormCommands {
     private static <T> Optional<T> parsed(
             Request request, Argument<String> argument, Class<T> type, Consumer<T> check) {
         try {
-            Optional<T> value =
-                    request.find(argument).map(json -> Json.read(json.getBytes(StandardCharsets.UTF_8), type));
+            Optional<T> value = request.find(argument).map(json -> Json.read(json, type));
             value.ifPresent(check);
             return value;
         } catch (UncheckedIOException | IllegalArgumentException e) {

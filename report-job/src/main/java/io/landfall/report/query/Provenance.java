@@ -2,10 +2,8 @@ package io.landfall.report.query;
 
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.text.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -50,16 +48,11 @@ public record Provenance(
 
     /** A short hash over contract and files, for people. */
     public String dataVersion() {
-        return hash(contractSha256 + new String(Json.bytes(files), StandardCharsets.UTF_8));
+        return hash(contractSha256 + Json.text(files));
     }
 
     /** A short hash of a text. */
     static String hash(String text) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest).substring(0, SHORT);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Sha256.hex(text.getBytes(StandardCharsets.UTF_8)).substring(0, SHORT);
     }
 }

@@ -2,7 +2,6 @@ package io.landfall.report.service;
 
 import io.landfall.contract.json.Json;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 
 /**
  * The attempts to create a report for an event. They are committed to Kafka with the event's offset, so that attempts
@@ -28,14 +27,14 @@ record Attempts(int failed, boolean running, boolean published) {
     /** Parses the result of {@link #text}. Invalid text counts as no attempts. */
     static Attempts of(String text) {
         try {
-            return text.isEmpty() ? NONE : Json.read(text.getBytes(StandardCharsets.UTF_8), Attempts.class);
+            return text.isEmpty() ? NONE : Json.read(text, Attempts.class);
         } catch (UncheckedIOException e) {
             return NONE;
         }
     }
 
     String text() {
-        return equals(NONE) ? "" : new String(Json.bytes(this), StandardCharsets.UTF_8);
+        return equals(NONE) ? "" : Json.text(this);
     }
 
     /** The state after a crash: a running attempt counts as failed. */
