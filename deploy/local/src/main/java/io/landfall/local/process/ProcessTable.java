@@ -299,6 +299,7 @@ public final class ProcessTable {
         if (!process.end(true, TO_END)) {
             throw new IOException(process.name() + " (pid " + process.pid() + ") can't be ended");
         }
+        process.awaitLastThread(TO_END);
     }
 
     private Process launch(ProcessSpec spec, List<String> javaCommand) throws IOException {

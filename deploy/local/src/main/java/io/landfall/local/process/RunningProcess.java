@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,7 @@ public record RunningProcess(String name, long pid, long startMark, Path log, lo
     /** Fields of {@code /proc/<pid>/stat} behind the command's name: state is the first, the start the twentieth. */
     private static final int STATE = 0;
 
+    private static final int THREADS = 17;
     private static final int START_TIME = 19;
 
     /** The mark of the process that has this id now; empty if none is alive. */
@@ -102,8 +104,29 @@ public record RunningProcess(String name, long pid, long startMark, Path log, lo
 
     /** Waits until it has ended by itself. Returns whether it is gone. */
     boolean awaitEnd(Duration patience) throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
-        while (isAlive()) {
+        return waitWhile(this::isAlive, patience);
+    }
+
+    /**
+     * Linux shows a process as ended with its first thread, but frees its ports and file locks with the last. A thread that waits for a
+     * hanging mount can outlast the timeout.
+     */
+    void awaitLastThread(Duration timeout) throws InterruptedException {
+        waitWhile(this::hasFurtherThreads, timeout);
+    }
+
+    private boolean hasFurtherThreads() {
+        try {
+            List<String> fields = fields(Path.of("/proc", Long.toString(pid), "stat"));
+            return Long.parseLong(fields.get(START_TIME)) == startMark && Integer.parseInt(fields.get(THREADS)) > 1;
+        } catch (IOException e) {
+            return false; // it has ended
+        }
+    }
+
+    private static boolean waitWhile(BooleanSupplier condition, Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
                 return false;
             }

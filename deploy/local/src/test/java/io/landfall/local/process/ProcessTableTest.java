@@ -101,6 +101,28 @@ class ProcessTableTest {
     }
 
     @Test
+    void waitsForTheLastThreadOfAProcess() throws Exception {
+        Path last = folder.resolve("last-thread");
+        String script = """
+                import ctypes, os, signal, sys, threading
+                signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
+                print("said hello", flush=True)
+                signal.sigwait([signal.SIGTERM])
+                threading.Timer(0.5, os.mkdir, sys.argv[1:]).start()
+                ctypes.CDLL(None).pthread_exit(0)
+                """;
+        ProcessSpec spec = declaration()
+                .environment(System.getenv())
+                .program(List.of("python3", "-c", script, last.toString()))
+                .build();
+        table.awaitReady(spec, table.start(spec));
+
+        table.stop("sleeper", PATIENCE);
+
+        assertThat(last).exists();
+    }
+
+    @Test
     @Tag("long")
     void killsAChildThatDoesNotEndWithItsParent() throws Exception {
         List<RunningProcess> children = startSleeper("parent", "exec sleep 600").descendants();
