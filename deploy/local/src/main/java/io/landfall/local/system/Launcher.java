@@ -73,6 +73,9 @@ public final class Launcher {
         forgetUnwanted();
         boolean hasJobManager = system.table().find("jobmanager").isPresent();
         boolean ran = hasJobManager && jobRuns(); // another program on its port may never answer
+        if (hasJobManager) {
+            warnOfChangedSettings();
+        }
 
         bringUp(system.processes(), Optional.of(() -> {
             awaitJob(ran);
@@ -81,6 +84,15 @@ public final class Launcher {
         }));
         if (!system.table().isReady(LandfallSystem.SUPERVISOR)) {
             up(List.of(LandfallSystem.SUPERVISOR));
+        }
+    }
+
+    private void warnOfChangedSettings() throws IOException {
+        List<String> changed = SavedSettings.changed(system.settings());
+        if (!changed.isEmpty()) {
+            terminal.complain(
+                    "Warning: running processes keep their settings; ./landfall down and ./landfall up apply the change of "
+                            + String.join(", ", changed));
         }
     }
 

@@ -4,6 +4,10 @@ import io.landfall.contract.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +34,30 @@ public final class SavedSettings {
         LocalSettings.writeSecret(file(settings.var()), Json.pretty(settings.forCommands()));
     }
 
+    /** The names of the settings that differ from the saved ones. Of secrets, only the files' names are compared. */
+    static List<String> changed(LocalSettings settings) throws IOException {
+        Path file = file(settings.var());
+        if (Files.notExists(file)) {
+            return List.of();
+        }
+        Map<String, String> before = parse(Files.readString(file));
+        Map<String, String> now = settings.forCommands();
+        return Stream.concat(before.keySet().stream(), now.keySet().stream())
+                .filter(name -> !Objects.equals(before.get(name), now.get(name)))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static Map<String, String> parse(String saved) throws IOException {
+        return Json.mapper().readerForMapOf(String.class).readValue(saved);
+    }
+
     /** The system that they describe now. */
     public synchronized LandfallSystem system() throws IOException {
         String saved = Files.readString(file);
         if (system == null || !saved.equals(text)) {
-            system = new LandfallSystem(LocalSettings.of(
-                    home, Json.mapper().readerForMapOf(String.class).readValue(saved)));
+            system = new LandfallSystem(LocalSettings.of(home, parse(saved)));
             text = saved;
         }
         return system;
