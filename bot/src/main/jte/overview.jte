@@ -50,7 +50,7 @@
       </div>
     </dl>
     @for(var warning : table.totals().units().warning(table.measure(texts)).stream().toList())
-      <p class="message" id="mixed-units"><bdi>${texts.said(warning)}</bdi></p>
+      <p class="message warning" id="mixed-units"><bdi>${texts.said(warning)}</bdi></p>
     @endfor
   @endif
   @if(failure.isPresent())

@@ -36,7 +36,7 @@
       </div>
     </figure>
   @endif
-  @for(var warning : view.preview().warnings())<p class="message"><bdi>${texts.said(warning)}</bdi></p>@endfor
+  @for(var warning : view.preview().warnings())<p class="message warning"><bdi>${texts.said(warning)}</bdi></p>@endfor
   @if(view.preview().isTooLong())
     <p class="message">${texts.get("forms.too-long", PlanPreview.MAX_LINES)}</p>
   @elseif(view.length() > PreviewView.MAX_SHOWN)

@@ -41,7 +41,7 @@
       </label>
     @endif
   </div>
-  @for(var warning : totals.warnings())<p class="message"><bdi>${texts.said(warning)}</bdi></p>@endfor
+  @for(var warning : totals.warnings())<p class="message warning"><bdi>${texts.said(warning)}</bdi></p>@endfor
   <div class="sums">
     @if(totals.byMonth().isPresent())
       @template.picture.bars(texts = texts, title = texts.get("picture.month"), number = totals.number(), bars = totals.byMonth().get(), areMonths = true)
