@@ -7,6 +7,7 @@ import io.landfall.bot.text.Texts;
 import io.landfall.bot.upload.InboxFolder;
 import io.landfall.bot.upload.SenderInbox;
 import io.landfall.chat.Browser;
+import io.landfall.chat.room.Room;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
@@ -191,6 +192,35 @@ class SenderLinkTest {
         }
 
         assertThat(folder.resolve("inbox/climate-daily/North")).isEmptyDirectory();
+    }
+
+    @Test
+    void updatesTheListWhileACorrectionIsTyped() throws Exception {
+        FileRef wrong = linked.sealed(TestEvents.file("North/a.csv"), "North", List.of(), "twelve");
+        put("b.csv", "", "x");
+        try (Browser browser = Browser.start(folder.resolve("browser"), false)) {
+            browser.driver().get(offices.address(link + "?file=" + wrong.fileId()));
+            WebElement field = browser.await("#cells [data-column]");
+            field.sendKeys("!");
+            browser.await("#files .working", "b.csv");
+
+            offices.seal("North/b.csv", "North", 3);
+
+            browser.await("#files .stored", "b.csv");
+            assertThat(browser.driver().switchTo().activeElement()).isEqualTo(field);
+            assertThat(field.getDomProperty("value")).isEqualTo("twelve!");
+        }
+    }
+
+    @Test
+    void offersNoInvitationThatWouldLeadToABotOfSomeoneElse() throws Exception {
+        String page = Offices.PAGE + "/senders/contact?sender=North";
+        offices.lone.bot.parts.userName = "our_bot";
+        assertThat(get(page).body()).contains("data-invite");
+
+        offices.lone.bot.parts.userName = Room.BOT.username().orElseThrow();
+
+        assertThat(get(page).body()).contains("not connected to Telegram").doesNotContain("data-invite");
     }
 
     @Test

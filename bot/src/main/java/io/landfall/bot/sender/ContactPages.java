@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The page of one sender, where an admin says how they are reached, and the template that they fill in. */
 public final class ContactPages implements WebFeature {
+    /** The name in the local chat. In Telegram it may belong to anyone. */
+    private static final String LOCAL_BOT = "landfall_local_bot";
+
     private static final String ROUTE = "/datasets/{dataset}/senders/";
 
     private final Database database;
@@ -127,7 +130,7 @@ public final class ContactPages implements WebFeature {
                         "hasMail",
                         hasMail,
                         "hasTelegram",
-                        !botName.get().isEmpty(),
+                        !botName.get().isEmpty() && !botName.get().equals(LOCAL_BOT),
                         "unsent",
                         MailFailures.open(transaction))));
     }

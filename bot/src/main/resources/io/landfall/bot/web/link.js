@@ -4,7 +4,7 @@
 const FIRST_PAUSE = 700;
 const MAX_PAUSE = 30000;
 /** How often the page looks again when nothing is expected. Periods follow a receipt with a delay. */
-const LAST_LOOKS = 3;
+const LAST_LOOKS = 8;
 
 const drop = document.getElementById("drop");
 const chosen = document.getElementById("chosen");
@@ -43,11 +43,11 @@ function request(method, url, body, onProgress = null) {
   });
 }
 
-function renew(html, scrolls) {
+function renew(html, scrolls, keepsResult) {
   const page = new DOMParser().parseFromString(html, "text/html");
   for (const [id, before] of received) {
     const fresh = page.getElementById(id);
-    if (fresh.innerHTML !== before) {
+    if (fresh.innerHTML !== before && !(keepsResult && id === "result")) {
       received.set(id, fresh.innerHTML);
       document.getElementById(id).replaceChildren(...fresh.childNodes);
       if (scrolls && id === "result") {
@@ -58,24 +58,25 @@ function renew(html, scrolls) {
   showTimes();
 }
 
-/** Shows news, ever less often. It ends at a form, so that nothing typed is lost, and when it is started again. */
+/** Shows news, ever less often. A form stays as it is, so that nothing typed is lost. It ends when it is started again. */
 let following = 0;
 async function follow(afterAction) {
   const own = ++following;
   let pause = afterAction ? 0 : FIRST_PAUSE;
   let looks = LAST_LOOKS;
-  while (looks > 0 && !result.querySelector("form:not([inert])")) {
+  while (looks > 0) {
     await new Promise((resume) => setTimeout(resume, pause));
     pause = Math.min(MAX_PAUSE, Math.max(FIRST_PAUSE, pause * 1.25));
-    const answer = await request("GET", address + location.search);
+    const keepsResult = received.get("result") !== "" && result.querySelector("form") !== null;
+    const answer = await request("GET", address + (keepsResult ? "?file=" : location.search));
     if (own !== following) {
       return;
     }
     if (answer.status === 410) {
       location.reload();
     } else if (answer.ok) {
-      renew(answer.text, afterAction);
-      looks = document.querySelector("#changing, .outcome.asking") ? LAST_LOOKS : looks - 1;
+      renew(answer.text, afterAction, keepsResult);
+      looks = document.querySelector(keepsResult ? "#changing" : "#changing, .outcome.asking") ? LAST_LOOKS : looks - 1;
     }
   }
 }
