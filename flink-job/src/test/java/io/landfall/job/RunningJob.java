@@ -68,12 +68,18 @@ public final class RunningJob implements AutoCloseable {
     /** Submits the job after applying the contracts of a folder. It has no restart: a task that fails once ends it. */
     static JobClient submit(Path folder, RealHdfs hdfs, Path datasets, Duration settle, long rangeBytes)
             throws Exception {
+        return submit(folder, hdfs, datasets, settle, rangeBytes, Duration.ofSeconds(1));
+    }
+
+    static JobClient submit(
+            Path folder, RealHdfs hdfs, Path datasets, Duration settle, long rangeBytes, Duration checkpointInterval)
+            throws Exception {
         JobContracts contracts = AppliedContracts.of(hdfs, datasets);
         Path inbox = Files.createDirectories(folder.resolve("inbox"));
         Path commands = Files.createDirectories(folder.resolve("commands"));
         JobSettings settings =
                 new JobSettings(hdfs.root(), inbox.toString(), Duration.ofMillis(100), settle, rangeBytes);
-        Configuration configuration = LandfallJob.configuration(settings, Duration.ofSeconds(1));
+        Configuration configuration = LandfallJob.configuration(settings, checkpointInterval);
         configuration.set(RestartStrategyOptions.RESTART_STRATEGY, "none");
         StreamExecutionEnvironment env = StreamExecutionEnvironment.getExecutionEnvironment(configuration);
         env.setParallelism(2);

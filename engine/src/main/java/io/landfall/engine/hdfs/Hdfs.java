@@ -172,6 +172,13 @@ public final class Hdfs implements ContractFiles {
         return names;
     }
 
+    /** Makes a folder and its parents, unless it exists. */
+    public void makeFolder(String below) throws IOException {
+        if (!files.mkdirs(path(below))) {
+            throw new IOException(path(below) + " can't be made");
+        }
+    }
+
     /** Sets the modification time of a file or folder. */
     public void touch(String below, Instant time) throws IOException {
         files.setTimes(path(below), time.toEpochMilli(), -1);

@@ -105,6 +105,11 @@ public final class SavedState<T> {
         }
 
         @Override
+        public void notifyCheckpointComplete(long checkpoint) throws Exception {
+            enumerator.notifyCheckpointComplete(checkpoint);
+        }
+
+        @Override
         public void close() throws IOException {
             enumerator.close();
         }

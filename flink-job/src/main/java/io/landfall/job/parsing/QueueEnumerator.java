@@ -1,5 +1,8 @@
 package io.landfall.job.parsing;
 
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.arrival.PendingSplits;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.parsing.LandedFiles.Pointer;
@@ -8,6 +11,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.flink.api.connector.source.SourceEvent;
@@ -53,6 +58,12 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
     private volatile Set<String> takenForScan;
     private volatile long lastWork = System.nanoTime();
     private volatile @Nullable LandedFiles landedFiles;
+    private volatile @Nullable TakenUnits markers;
+
+    /** Marked units, with the id of the first checkpoint that has them. */
+    private final Map<UnitRef, Long> marked = new HashMap<>();
+
+    private final Queue<UnitRef> checkpointed = new ConcurrentLinkedQueue<>();
 
     /** The look that goes on, known to the one thread that looks. */
     private long lookBegan = System.nanoTime();
@@ -75,7 +86,11 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
 
     /** Pointers in the queue, the manifests of some that are new, and whether further new ones are to be read. */
     private record Look(
-            List<Pointer> pointers, Set<String> paused, Map<String, QueuedUnit> fresh, boolean unfinished) {}
+            List<Pointer> pointers,
+            Set<String> paused,
+            Map<String, QueuedUnit> fresh,
+            List<UnitRef> sealedEarlier,
+            boolean unfinished) {}
 
     @Override
     public void start() {
@@ -84,6 +99,9 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
     }
 
     private Optional<Look> lookIfDue() throws IOException {
+        while (!checkpointed.isEmpty()) {
+            markers().unmark(checkpointed.remove());
+        }
         if (unread.isEmpty()) {
             long now = System.nanoTime();
             if (now < nextLook || (now - lastWork > IDLE_AFTER_NANOS && now - lookBegan < IDLE_LOOK_NANOS)) {
@@ -99,7 +117,11 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
             pointers.stream().filter(pointer -> !known.contains(pointer.path())).forEach(unread::add);
         }
         Map<String, QueuedUnit> fresh = readHandful();
-        Look look = new Look(pointers, paused, fresh, !unread.isEmpty());
+        for (QueuedUnit queued : fresh.values()) {
+            markers().mark(queued.unit());
+        }
+
+        Look look = new Look(pointers, paused, fresh, markers().sealedByEarlierJobs(pointers), !unread.isEmpty());
         long end = System.nanoTime();
         nextLook = end + (end - lookBegan) * REST;
         return Optional.of(look);
@@ -128,6 +150,15 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
         return known;
     }
 
+    private TakenUnits markers() throws IOException {
+        TakenUnits known = markers;
+        if (known == null) {
+            known = new TakenUnits(Hdfs.connect(settings.hdfs()));
+            markers = known;
+        }
+        return known;
+    }
+
     private void take(Optional<Look> looked, @Nullable Throwable failure) {
         if (failure != null) {
             throw new FlinkRuntimeException("looking at the queue on HDFS failed", failure);
@@ -138,10 +169,17 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
     private void take(Look look) {
         List<RangeSplit> splits = new ArrayList<>();
         look.fresh().forEach((pointer, unit) -> {
+            marked.put(unit.unit(), Long.MAX_VALUE);
             if (taken.add(pointer)) {
                 splits.addAll(splits(unit));
             }
         });
+        for (UnitRef unit : look.sealedEarlier()) {
+            marked.put(unit, Long.MAX_VALUE);
+            if (!taken.contains(Layout.queue(unit))) {
+                splits.add(RangeSplit.ofSealed(unit));
+            }
+        }
         taken.retainAll(look.pointers().stream().map(Pointer::path).collect(Collectors.toSet()));
         takenForScan = Set.copyOf(taken);
         pending.add(splits);
@@ -183,7 +221,18 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
 
     @Override
     public QueueState snapshotState(long checkpoint) {
+        marked.replaceAll((unit, first) -> Math.min(first, checkpoint));
         return new QueueState(List.copyOf(taken), pending.snapshot());
+    }
+
+    @Override
+    public void notifyCheckpointComplete(long checkpoint) {
+        for (Map.Entry<UnitRef, Long> unit : Map.copyOf(marked).entrySet()) {
+            if (unit.getValue() <= checkpoint) {
+                marked.remove(unit.getKey());
+                checkpointed.add(unit.getKey());
+            }
+        }
     }
 
     @Override

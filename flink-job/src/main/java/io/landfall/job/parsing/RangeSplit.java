@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
+import java.util.concurrent.ThreadLocalRandom;
 import org.apache.flink.connector.file.src.FileSourceSplit;
 import org.apache.flink.connector.file.src.util.CheckpointedPosition;
 import org.apache.flink.core.fs.Path;
@@ -39,6 +40,14 @@ public final class RangeSplit extends FileSourceSplit {
         this.id = unit.id();
         this.manifest = manifest;
         this.index = index;
+    }
+
+    /**
+     * A split that reads nothing, since it has no manifest; sealing then finds the unit in the ledger and publishes its events. Its
+     * index is random, because a reader fails on two splits with one id, and may have restored others of this unit.
+     */
+    static RangeSplit ofSealed(UnitRef unit) {
+        return new RangeSplit(unit, "", ThreadLocalRandom.current().nextInt(Integer.MIN_VALUE, 0));
     }
 
     /** The unit. */
