@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.sender.Senders;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.Optional;
  * @param reading how far files may differ from all this
  * @param senders who sends its files
  * @param overview what it is summed up by
+ * @param series how its files relate; its type is internal
  */
 public record DatasetContract(
         String dataset,
@@ -42,12 +44,51 @@ public record DatasetContract(
         Optional<ReportBinding> report,
         ReadingRules reading,
         Senders senders,
-        OverviewColumns overview) {
+        OverviewColumns overview,
+        Optional<SeriesRules> series) {
 
     /** Copies the lists. */
     public DatasetContract {
         columns = List.copyOf(columns);
         preprocess = List.copyOf(preprocess);
+    }
+
+    /** A contract without a series. */
+    public DatasetContract(
+            String dataset,
+            String title,
+            String version,
+            String sha256,
+            ArrivalRules arrival,
+            FileFormat format,
+            Optional<String> place,
+            CsvDialect csv,
+            List<Column> columns,
+            FileRules fileRules,
+            List<PreprocessStep> preprocess,
+            Optional<ContractSql> sql,
+            Optional<ReportBinding> report,
+            ReadingRules reading,
+            Senders senders,
+            OverviewColumns overview) {
+        this(
+                dataset,
+                title,
+                version,
+                sha256,
+                arrival,
+                format,
+                place,
+                csv,
+                columns,
+                fileRules,
+                preprocess,
+                sql,
+                report,
+                reading,
+                senders,
+                overview,
+                Optional.empty());
     }
 
     /** A contract without senders. */
@@ -165,7 +206,8 @@ public record DatasetContract(
                 report,
                 reading,
                 senders,
-                overview);
+                overview,
+                series);
     }
 
     /** The same contract for a file that is written in another way. */
@@ -186,7 +228,8 @@ public record DatasetContract(
                 report,
                 reading,
                 senders,
-                overview);
+                overview,
+                series);
     }
 
     /** What people call a column; its name if it is not declared, such as one that SQL derives. */

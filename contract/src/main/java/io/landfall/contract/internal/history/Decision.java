@@ -1,0 +1,66 @@
+package io.landfall.contract.internal.history;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the contract and people have decided about a version.
+ *
+ * @param successor the id of the version that took its place; empty if none did
+ * @param line the id of the first version of which this one is an edit, or its own. Answers about a version hold for its edits.
+ * @param links what people answered about the rows that it shares with others
+ * @param doubt what a person should decide. A version that is accepted with a doubt is amber.
+ */
+public record Decision(Status status, String successor, String line, List<Link> links, Optional<Doubt> doubt) {
+    /** Copies the list. */
+    public Decision {
+        links = List.copyOf(links);
+    }
+
+    /** Only accepted versions have rows that count. */
+    public enum Status {
+        /** Its rows count, except those that other accepted versions displace. */
+        ACCEPTED,
+        /** It waits for the answer to its doubt. */
+        WAITING,
+        /** A person left it out, or undid its arrival. */
+        LEFT_OUT,
+        /** An edit of it counts instead. */
+        EDITED,
+        /** Other rows were saved under its name, and the contract overwrites by name. */
+        OVERWRITTEN,
+        /** Another file counts instead, by an answer or as the same delivery. */
+        REPLACED,
+        WITHDRAWN,
+        /** It was withdrawn, and nothing but its hash is left. */
+        ERASED,
+        /** It is older than the contract keeps rows. The state forgets it. */
+        EXPIRED
+    }
+
+    /**
+     * An answer about the versions of another line.
+     *
+     * @param rows how many rows it was about; more of them are asked anew
+     * @param rank of two versions that update each other, that with the higher rank counts
+     */
+    public record Link(String line, Doubt.Answer answer, long rows, int rank) {}
+
+    /** Of a version that has not been compared yet. */
+    public static Decision first(String id) {
+        return new Decision(Status.WAITING, "", id, List.of(), Optional.empty());
+    }
+
+    /** With another status, which ends its doubt. */
+    public Decision to(Status other, String next) {
+        return new Decision(other, next, line, links, Optional.empty());
+    }
+
+    public Decision doubting(Optional<Doubt> other) {
+        return new Decision(status, successor, line, links, other);
+    }
+
+    public Decision linked(String otherLine, List<Link> others) {
+        return new Decision(status, successor, otherLine, others, doubt);
+    }
+}

@@ -1,0 +1,100 @@
+package io.landfall.contract.internal.history;
+
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a person should decide about a version, with the effect of each answer.
+ *
+ * @param scope the version's id, a dot, and a hash of the effects, so that an answer to outdated effects is recognised
+ * @param others the ids of the versions that it is about
+ * @param foreign whether it concerns rows that are not its sender's. Then only the owner may see or answer it.
+ * @param options the recommended one first
+ */
+public record Doubt(
+        Topic topic, String scope, Message text, List<String> others, boolean foreign, List<Option> options) {
+    /** Copies the lists. */
+    public Doubt {
+        others = List.copyOf(others);
+        options = List.copyOf(options);
+    }
+
+    /** What is in doubt. An answer that holds from now on holds for one topic. */
+    public enum Topic {
+        /** It has or ends rows of another sender. */
+        FOREIGN,
+        /** It has other rows under a known name. */
+        NAME_REUSED,
+        /** Its span has moved on, and leaves rows of the version before behind. */
+        MOVED_ON,
+        /** It lacks more than a tenth of the rows that it would replace. */
+        FEWER_ROWS,
+        /** It covers a part of another file's span, delivery or snapshot. */
+        OVERLAP,
+        /** It repeats rows or keys. */
+        REPEATS,
+        /** Its differing rows lose against a later version. */
+        LATE
+    }
+
+    /** What people can answer. */
+    public enum Answer {
+        REPLACE,
+        UPDATE,
+        ADD,
+        STORE,
+        REFUSE;
+
+        /** As it stands in commands. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        public static Optional<Answer> of(String word) {
+            return Stream.of(values())
+                    .filter(answer -> answer.word().equals(word))
+                    .findFirst();
+        }
+
+        /** For a button. */
+        public Message label() {
+            return switch (this) {
+                case REPLACE -> Message.of("doubt.answer.replace");
+                case UPDATE -> Message.of("doubt.answer.update");
+                case ADD -> Message.of("doubt.answer.add");
+                case STORE -> Message.of("doubt.answer.store");
+                case REFUSE -> Message.of("doubt.answer.refuse");
+            };
+        }
+    }
+
+    /** An answer, and what it does. */
+    public record Option(Answer answer, Effect effect) {}
+
+    /** The form that ledger entries, events and commands have. Its kinds are those that 1.1 knows. */
+    public Question question() {
+        return new Question(
+                topic == Topic.FOREIGN ? Question.Kind.FOREIGN_ROWS : Question.Kind.REPLACES,
+                "",
+                scope,
+                text,
+                options.stream()
+                        .map(option -> new Question.Choice(
+                                option.answer().word(),
+                                Message.of("doubt.choice")
+                                        .with("answer", option.answer().label())
+                                        .with("effect", option.effect().inWords())))
+                        .toList());
+    }
+
+    /** The id of the version that a question is about; empty if the question is no doubt. */
+    public static Optional<String> versionOf(String question) {
+        return question.matches("(replaces|foreign-rows)@[0-9a-f]{16}-g\\d+\\.[0-9a-f]+")
+                ? Optional.of(question.substring(question.indexOf('@') + 1, question.indexOf('.')))
+                : Optional.empty();
+    }
+}

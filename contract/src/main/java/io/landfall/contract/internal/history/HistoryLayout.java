@@ -1,0 +1,25 @@
+package io.landfall.contract.internal.history;
+
+/** Where histories are, below the HDFS root. */
+public final class HistoryLayout {
+    /**
+     * This file exists once all parts run 1.2 or later. Until then a job of 1.1 may write the ledger, so readers follow the ledger,
+     * and nothing is written that 1.1 would misread.
+     */
+    public static final String IN_FORCE = "control/history-in-force";
+
+    public static final String FOLDER = "history";
+
+    /** HDFS limits the number of files in a folder. */
+    private static final int CHANGES_PER_FOLDER = 10_000;
+
+    private HistoryLayout() {}
+
+    public static String change(String dataset, long number) {
+        return FOLDER + "/" + dataset + "/changes/" + number / CHANGES_PER_FOLDER + "/" + number + ".json";
+    }
+
+    public static String snapshots(String dataset) {
+        return FOLDER + "/" + dataset + "/snapshots";
+    }
+}

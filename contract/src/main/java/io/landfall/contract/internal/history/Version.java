@@ -1,0 +1,120 @@
+package io.landfall.contract.internal.history;
+
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.KeptCompanion;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Unusual;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * One content of a file: its bytes, the rows made of them, and people's corrections. Correcting or processing it again gives it
+ * other {@link Stored} rows and keeps its id. Several versions of one path can count together.
+ *
+ * @param id the key of the generation that brought it first
+ * @param path the file id of the path where it was seen last; it changes with a rename
+ * @param name that path for people; external text
+ * @param modified the time of modification with which it was first seen
+ */
+public record Version(
+        String id, String path, String name, Instant modified, Stored stored, Facts facts, Decision decision) {
+    /**
+     * Where its rows are: in the curated parts that the ledger entry of this generation names, whatever the status of that entry.
+     *
+     * @param file gives {@code _file_id} and {@code _generation} of the rows
+     * @param unit the id of the unit whose ledger file has the entry
+     * @param variant what else makes the rows, such as companions; equal bytes with another variant are another content
+     * @param contract SHA-256 of the contract that made the rows
+     * @param corrections SHA-256 of the corrections; empty if there are none
+     * @param unusual whether the entry says that the file looks unusual
+     */
+    public record Stored(
+            FileRef file,
+            String unit,
+            String sha256,
+            String variant,
+            String contract,
+            String corrections,
+            long rows,
+            Instant sealedAt,
+            boolean unusual) {
+        public static Stored of(LedgerEntry entry) {
+            Optional<KeptCompanion> corrections = entry.corrections();
+            String companions = entry.companions().stream()
+                    .filter(companion -> !corrections.equals(Optional.of(companion)))
+                    .map(KeptCompanion::sha256)
+                    .sorted()
+                    .collect(Collectors.joining());
+            return new Stored(
+                    entry.file(),
+                    entry.unit(),
+                    entry.sha256(),
+                    companions,
+                    entry.contractSha256(),
+                    corrections.map(KeptCompanion::sha256).orElse(""),
+                    entry.rows().stored(),
+                    entry.sealedAt(),
+                    !Unusual.of(entry).isEmpty());
+        }
+    }
+
+    /**
+     * What a version is about, under the contract of the state.
+     *
+     * @param sender the id of its sender; empty if that is unknown
+     * @param date what it is "as of"; empty if the time of modification stands for it
+     * @param delivery its values in the columns of {@code landfall.delivery}
+     */
+    public record Facts(
+            String sender, Optional<Span> span, Optional<LocalDateTime> date, Optional<DeliveryValues> delivery) {
+        public static Facts ofSender(String sender) {
+            return new Facts(sender, Optional.empty(), Optional.empty(), Optional.empty());
+        }
+    }
+
+    /**
+     * What identifies a delivery.
+     *
+     * @param hash of the distinct values, without the time column
+     * @param many whether there are 16 or more of them, which is too many to identify a file
+     * @param period of the time column
+     */
+    public record DeliveryValues(long hash, boolean many, Optional<Span> period) {}
+
+    /** The version that an entry brings, before it is compared with others. */
+    public static Version of(LedgerEntry entry, Facts facts) {
+        FileRef file = entry.file();
+        String id = file.key();
+        return new Version(
+                id, file.fileId(), file.name(), entry.modified(), Stored.of(entry), facts, Decision.first(id));
+    }
+
+    public Decision.Status status() {
+        return decision.status();
+    }
+
+    public String sender() {
+        return facts.sender();
+    }
+
+    /** Its date, or else its time of modification in a zone. */
+    public LocalDateTime date(ZoneId zone) {
+        return facts.date().orElseGet(() -> LocalDateTime.ofInstant(modified, zone));
+    }
+
+    public Version with(Decision other) {
+        return new Version(id, path, name, modified, stored, facts, other);
+    }
+
+    public Version with(Stored rows, Facts about) {
+        return new Version(id, path, name, modified, rows, about, decision);
+    }
+
+    /** The same version at the path of a file. */
+    public Version movedTo(FileRef file) {
+        return new Version(id, file.fileId(), file.name(), modified, stored, facts, decision);
+    }
+}

@@ -1,0 +1,40 @@
+package io.landfall.contract.internal.series;
+
+import java.util.Optional;
+
+/**
+ * How the files of a dataset relate ({@code landfall.series}).
+ *
+ * @param complete whether each file of an overlapping series has all rows of its sender for its span
+ * @param keyScope within what a key is unique
+ * @param date where a file says what it is "as of"
+ * @param dateColumn the column that takes this date, if any
+ */
+public record SeriesRules(
+        Kind kind, boolean complete, KeyScope keyScope, DateSource date, Optional<String> dateColumn) {
+    /** The kinds of series. */
+    public enum Kind {
+        ADDITIONS,
+        OVERLAPPING,
+        CUMULATIVE,
+        SNAPSHOTS
+    }
+
+    /** Within what a key is unique. */
+    public enum KeyScope {
+        DATASET,
+        SENDER,
+        YEAR,
+        SNAPSHOT
+    }
+
+    /** Where the date of a file stands. */
+    public enum DateSource {
+        ROWS,
+        TITLE,
+        SHEET,
+        FILE,
+        FOLDER,
+        MODIFIED
+    }
+}
