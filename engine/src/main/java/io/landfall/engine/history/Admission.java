@@ -1,0 +1,236 @@
+package io.landfall.engine.history;
+
+import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.Decision.Status;
+import io.landfall.contract.internal.history.Doubt.Answer;
+import io.landfall.contract.internal.history.Doubt.Topic;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.history.Doubts.Case;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Compares a version with those that count, and accepts it, lets it wait, or makes it amber. */
+final class Admission {
+    private final Rules rules;
+    private final Displacement displacement;
+    private final Succession succession;
+    private final Deliveries deliveries;
+    private final Repetitions repetitions;
+    private final Overlaps overlaps;
+    private final Doubts doubts;
+
+    Admission(Rules rules, VersionRows rows, Displacement displacement, Succession succession) {
+        this.rules = rules;
+        this.displacement = displacement;
+        this.succession = succession;
+        this.deliveries = new Deliveries(rules, displacement, succession);
+        this.repetitions = new Repetitions(rules, rows);
+        this.overlaps = new Overlaps(rules, rows, displacement, succession);
+        this.doubts = new Doubts(rules, rows, displacement);
+    }
+
+    /** Decides about a waiting version. */
+    void admit(Pending pending, String id, Map<Topic, Answer> lasting) throws IOException {
+        succession.clearPath(pending, pending.get(id));
+        Case open = tryOut(pending, id);
+        Optional<Answer> known = lastingAnswer(open, lasting);
+        if (known.isPresent()) {
+            pending.merge(doubts.answered(pending, open, known.get()));
+        } else if (open.waits()) {
+            doubt(pending, open);
+        } else {
+            pending.merge(open.trial());
+            Doubts.note(pending, id, open.findings());
+        }
+    }
+
+    /** A lasting answer neither touches foreign rows nor lets an older file end newer rows. */
+    private Optional<Answer> lastingAnswer(Case open, Map<Topic, Answer> lasting) {
+        if (open.findings().isEmpty() || open.isForeign()) {
+            return Optional.empty();
+        }
+        Version version = open.trial().get(open.id());
+        return Optional.ofNullable(lasting.get(open.topic()))
+                .filter(answer -> answer != Answer.REFUSE && open.answers().contains(answer))
+                .filter(answer -> open.findings().stream()
+                        .allMatch(finding -> (answer == Answer.UPDATE && finding.topic() == Topic.REPEATS)
+                                || lasting.get(finding.topic()) == answer))
+                .filter(answer -> answer == Answer.ADD
+                        || answer == Answer.STORE
+                        || open.findings().stream()
+                                .noneMatch(finding -> finding.other().modified().isAfter(version.modified())
+                                        && rules.isLater(finding.other(), version)));
+    }
+
+    private Case tryOut(Pending pending, String id) throws IOException {
+        Pending trial = pending.fork();
+        List<Finding> found = new ArrayList<>(succession.succeed(trial, pending.get(id)));
+        displacement.set(trial, id, Status.ACCEPTED, "");
+        found.addAll(deliveries.replace(trial, trial.get(id)));
+        if (trial.accepted(id).isEmpty()) {
+            return new Case(id, trial, List.of());
+        }
+        List<Finding> foreign = overlaps.foreign(pending, pending.get(id));
+        if (!foreign.isEmpty()) {
+            return new Case(id, trial, foreign);
+        }
+        found.addAll(compare(trial, trial.get(id), pending::counts));
+        return new Case(id, trial, found);
+    }
+
+    private List<Finding> compare(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
+        Map<String, Finding> found = new LinkedHashMap<>();
+        Stream.of(
+                        overlaps.inTime(pending, version, isNews),
+                        deliveries.unclear(pending, version, isNews),
+                        repetitions.find(pending, version, isNews),
+                        overlaps.late(pending, version, isNews))
+                .flatMap(List::stream)
+                .forEach(finding -> found.putIfAbsent(finding.other().id(), finding));
+        return List.copyOf(found.values());
+    }
+
+    /** What speaks against an accepted version now. A pair is doubted at only one of its versions. */
+    private Case standing(Pending pending, String id) throws IOException {
+        Version version = pending.get(id);
+        List<Finding> found = new ArrayList<>();
+        for (Version lost : Succession.doubtedLosses(pending, version)) {
+            succession.relate(version, lost).loss().ifPresent(found::add);
+        }
+        compare(pending, version, other -> isAbout(version, other)).stream()
+                .filter(finding -> isAbout(version, finding.other()) || !isAbout(finding.other(), version))
+                .forEach(found::add);
+        return new Case(id, pending.fork(), found);
+    }
+
+    private static boolean isAbout(Version version, Version other) {
+        return version.decision()
+                .doubt()
+                .filter(doubt -> doubt.others().contains(other.id()))
+                .isPresent();
+    }
+
+    /** Brings the doubt of a version up to date. A waiting version whose question no longer arises is accepted. */
+    void review(Pending pending, String id, Map<Topic, Answer> lasting) throws IOException {
+        Status status = pending.get(id).status();
+        if (status == Status.WAITING) {
+            admit(pending, id, lasting);
+        } else if (status == Status.ACCEPTED) {
+            Case open = standing(pending, id);
+            Optional<Answer> known = lastingAnswer(open, lasting);
+            if (known.isPresent()) {
+                pending.merge(doubts.answered(pending, open, known.get()));
+            } else {
+                doubt(pending, open);
+            }
+        }
+    }
+
+    private void doubt(Pending pending, Case open) throws IOException {
+        Version version = pending.get(open.id());
+        pending.put(version.with(version.decision()
+                .doubting(open.findings().isEmpty() ? Optional.empty() : Optional.of(doubts.ask(pending, open)))));
+    }
+
+    void reply(Pending pending, Step.Reply reply) throws IOException, ImpossibleStepException {
+        String id = reply.version();
+        Version version = pending.get(id);
+        boolean waits = version.status() == Status.WAITING;
+        if (version.decision().doubt().isEmpty()) {
+            throw new ImpossibleStepException(Message.of("doubt.not-open").with("file", version.name()));
+        }
+        if (waits && reply.answer() == Answer.REFUSE) {
+            displacement.set(pending, id, Status.LEFT_OUT, "");
+            return;
+        }
+        Case open = waits ? tryOut(pending, id) : standing(pending, id);
+        if (open.findings().isEmpty()
+                || !open.answers().contains(reply.answer())
+                || (!reply.question().isEmpty()
+                        && !doubts.ask(pending, open).question().id().equals(reply.question()))) {
+            review(pending, id, Map.of());
+        } else if (open.topic() == Topic.FOREIGN) {
+            open.findings()
+                    .forEach(finding ->
+                            pending.put(Links.add(pending.get(id), finding.other(), Answer.STORE, finding.rows())));
+            admit(pending, id, Map.of());
+        } else {
+            pending.merge(doubts.answered(pending, open, reply.answer()));
+        }
+    }
+
+    /** Ends a version in whose place an accepted one was put back, unless rows would go. Then the one put back is a late file. */
+    void revert(Pending pending, Version version, Version head) throws IOException {
+        Succession.Relation relation = succession.relate(version, head);
+        if (head.status() == Status.WAITING && relation.isEdit()) {
+            displacement.set(pending, head.id(), Status.EDITED, "");
+        } else if (head.status() == Status.ACCEPTED && relation.isEdit() && rules.isLater(head, version)) {
+            if (relation.loss().isEmpty()) {
+                displacement.set(pending, head.id(), Status.EDITED, version.id());
+            } else {
+                Doubts.note(pending, version.id(), List.of(relation.loss().get()));
+            }
+        }
+    }
+
+    /** Ends the doubt of an amber version, and changes no row. */
+    void confirm(Pending pending, String id) throws IOException {
+        if (pending.accepted(id).isEmpty()) {
+            return;
+        }
+        for (Finding finding : standing(pending, id).findings()) {
+            Version other = finding.other();
+            if (other.status() != Status.ACCEPTED) {
+                displacement.set(pending, other.id(), Status.REPLACED, id);
+            } else if (finding.topic() != Topic.LATE && pending.counts(other) && pending.counts(pending.get(id))) {
+                doubts.keepBoth(
+                        pending,
+                        id,
+                        other,
+                        Links.between(pending.get(id), other)
+                                .map(Decision.Link::answer)
+                                .orElse(Answer.ADD));
+            }
+        }
+        doubt(pending, new Case(id, pending, List.of()));
+    }
+
+    /** Gives an accepted version other rows, unless a correction raises a question that the old rows did not. */
+    boolean takesRows(Pending pending, Version version) throws IOException {
+        Version old = pending.get(version.id());
+        Pending trial = pending.fork();
+        displacement.put(trial, version);
+        if (!old.stored().corrections().equals(version.stored().corrections())) {
+            List<Finding> fresh = objections(pending, trial, version);
+            if (!fresh.isEmpty()) {
+                List<Finding> known = objections(pending, pending, old);
+                fresh.removeIf(finding -> known.stream()
+                        .anyMatch(same ->
+                                same.other().id().equals(finding.other().id()) && same.rows() >= finding.rows()));
+            }
+            if (!fresh.isEmpty()) {
+                return false;
+            }
+        }
+        List<Finding> losses = deliveries.replace(trial, version);
+        pending.merge(trial);
+        Doubts.note(pending, version.id(), losses);
+        return true;
+    }
+
+    private List<Finding> objections(Pending before, Pending trial, Version version) throws IOException {
+        List<Finding> found = new ArrayList<>(overlaps.foreign(before, version));
+        if (rules.hasSeries()) {
+            found.addAll(compare(trial, version, before::counts));
+        }
+        found.removeIf(finding -> finding.weight() != Finding.Weight.WAITS);
+        return found;
+    }
+}

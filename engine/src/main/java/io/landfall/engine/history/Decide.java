@@ -1,0 +1,234 @@
+package io.landfall.engine.history;
+
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.Decision.Status;
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
+import java.io.IOException;
+import java.time.LocalDateTime;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The one function that says what counts: a state and some steps give a change with its exact effect. The state is left as it is,
+ * so a preview is a change that no one commits.
+ */
+public final class Decide {
+    private final Rules rules;
+    private final Displacement displacement;
+    private final Succession succession;
+    private final Admission admission;
+    private final Sightings sightings;
+    private final Interventions interventions;
+    private final Effects effects;
+
+    public Decide(Rules rules, VersionRows rows) {
+        this.rules = rules;
+        this.displacement = new Displacement(rules, rows);
+        this.succession = new Succession(rules, rows, displacement);
+        this.admission = new Admission(rules, rows, displacement, succession);
+        this.sightings = new Sightings(rules, displacement, admission);
+        this.interventions = new Interventions(displacement, admission);
+        this.effects = new Effects(rules, rows);
+    }
+
+    /**
+     * What is known of a file before it is read.
+     *
+     * @param sender the id that its path gives, or empty
+     * @param date the date that its path gives, if the contract takes it from there
+     */
+    public record Sighting(FileRef file, String sha256, String variant, String sender, Optional<LocalDateTime> date) {}
+
+    /** The version that a file repeats, so that it need not be read. */
+    public static Optional<Version> known(DatasetState state, Rules rules, Sighting seen) {
+        return Sightings.known(new Pending(state), rules, seen);
+    }
+
+    /** The next change. Arrivals of one unit should come in the {@linkplain Rules#order order} of their versions. */
+    public Change change(DatasetState state, Change.Cause cause, List<? extends Step> steps)
+            throws IOException, ImpossibleStepException {
+        Pending before = new Pending(state);
+        Pending pending = before.fork();
+        for (Step step : steps) {
+            take(pending, step, cause);
+        }
+        reviewAccepted(state, before, pending);
+        List<Version> versions = pending.touched().stream()
+                .map(pending::get)
+                .filter(version -> !state.version(version.id()).equals(Optional.of(version)))
+                .toList();
+        List<Change.Rows> rows = pending.touched().stream()
+                .filter(id -> !pending.ended(id).equals(state.ended(id))
+                        || !pending.lost(id).equals(state.lost(id)))
+                .map(id -> new Change.Rows(
+                        id,
+                        pending.ended(id).minus(state.ended(id)),
+                        state.ended(id).minus(pending.ended(id)),
+                        pending.lost(id).minus(state.lost(id))))
+                .toList();
+        return new Change(
+                state.number() + 1,
+                cause,
+                rules.contract().sha256(),
+                List.of(),
+                versions,
+                versions.stream()
+                        .flatMap(version -> state.version(version.id()).stream())
+                        .toList(),
+                rows,
+                pending.touchedPlaces().stream()
+                        .filter(place -> !state.place(place.file().fileId()).equals(Optional.of(place)))
+                        .toList(),
+                cause.kind() == Change.Kind.ADOPTION ? Effect.NONE : effects.of(before, pending));
+    }
+
+    /**
+     * The waiting versions whose questions a change may have outdated, the earliest first. They need a {@link Step.Review}, in a
+     * change of its own, since it may accept them.
+     *
+     * @param state with the change in it
+     */
+    public List<Version> outdated(DatasetState state, Change change) {
+        Set<String> touched = new HashSet<>();
+        change.versions().stream()
+                .filter(version -> version.status() != Status.WAITING)
+                .forEach(version -> touched.add(version.id()));
+        change.before().stream()
+                .filter(version -> version.status() == Status.ACCEPTED)
+                .forEach(version -> touched.add(version.id()));
+        change.rows().forEach(rows -> touched.add(rows.version()));
+        Set<String> asked = change.versions().stream().map(Version::id).collect(Collectors.toSet());
+        boolean isUndo = change.cause().kind() == Change.Kind.UNDO;
+        boolean affectsAll = change.cause().kind() == Change.Kind.CONTRACT
+                || !change.effect().equals(Effect.NONE);
+        return state.doubted().stream()
+                .filter(version -> version.status() == Status.WAITING && !(isUndo && asked.contains(version.id())))
+                .filter(version -> affectsAll || isAboutAny(version, touched))
+                .sorted(rules.order())
+                .toList();
+    }
+
+    private void take(Pending pending, Step step, Change.Cause cause) throws IOException, ImpossibleStepException {
+        if (step instanceof Step.Arrive arrive) {
+            sightings.arrive(pending, arrive.version(), arrive.lasting());
+        } else if (step instanceof Step.Repeat repeat) {
+            sightings.repeat(pending, repeat);
+        } else if (step instanceof Step.Reread reread) {
+            sightings.reread(pending, kept(pending, reread.id()), reread.version());
+        } else if (step instanceof Step.Close close) {
+            Sightings.close(pending, close);
+        } else if (step instanceof Step.Presence presence) {
+            Sightings.presence(pending, presence);
+        } else if (step instanceof Step.Recompare recompare) {
+            recompare(pending, recompare.facts(), cause.kind() == Change.Kind.ADOPTION);
+        } else if (step instanceof Step.Review review) {
+            admission.review(pending, kept(pending, review.version()).id(), review.lasting());
+        } else {
+            intervene(pending, step);
+        }
+    }
+
+    private void intervene(Pending pending, Step step) throws IOException, ImpossibleStepException {
+        if (step instanceof Step.Reply reply) {
+            kept(pending, reply.version());
+            admission.reply(pending, reply);
+        } else if (step instanceof Step.Confirm confirm) {
+            admission.confirm(pending, confirm.version());
+        } else if (step instanceof Step.Replace replace) {
+            interventions.replace(pending, kept(pending, replace.version()), kept(pending, replace.other()));
+        } else if (step instanceof Step.Restore restore) {
+            interventions.restore(pending, kept(pending, restore.version()));
+        } else if (step instanceof Step.Withdraw withdraw) {
+            interventions.withdraw(pending, withdraw.path());
+        } else if (step instanceof Step.Undo undo) {
+            interventions.undo(pending, undo.change());
+        } else if (step instanceof Step.Expire expire) {
+            interventions.expire(pending, expire.before());
+        } else {
+            interventions.erase(pending, kept(pending, ((Step.Erase) step).version()));
+        }
+    }
+
+    static Version kept(Pending pending, String id) throws ImpossibleStepException {
+        return pending.find(id)
+                .filter(version -> version.status() != Status.ERASED)
+                .orElseThrow(() -> new ImpossibleStepException(Message.of("doubt.not-kept")));
+    }
+
+    private void recompare(Pending pending, Map<String, Version.Facts> facts, boolean isAdoption) throws IOException {
+        facts.forEach((id, about) ->
+                pending.find(id).ifPresent(version -> pending.put(version.with(version.stored(), about))));
+        List<Version> accepted = pending.all(version -> version.status() == Status.ACCEPTED).stream()
+                .sorted(rules.order().reversed())
+                .toList();
+        for (Version version : accepted) {
+            displacement.recalculate(pending, version);
+        }
+        if (isAdoption) {
+            findLostRows(pending);
+        }
+        for (Version version : accepted) {
+            admission.review(pending, version.id(), Map.of());
+        }
+    }
+
+    /** Earlier releases overwrote by name and by delivery without comparing rows. */
+    private void findLostRows(Pending pending) throws IOException {
+        for (Version ended : pending.all(version ->
+                version.status() == Status.EDITED || (version.status() == Status.REPLACED && rules.hasDeliveries()))) {
+            Optional<Version> counting = Interventions.inPlaceOf(pending, ended);
+            Optional<Finding> loss = counting.isPresent()
+                    ? succession
+                            .relate(pending.get(ended.decision().successor()), ended)
+                            .loss()
+                    : Optional.empty();
+            if (loss.isPresent()) {
+                pending.put(ended.with(ended.decision()
+                        .to(
+                                ended.status() == Status.EDITED ? Status.OVERWRITTEN : Status.REPLACED,
+                                counting.orElseThrow().id())));
+                Doubts.note(pending, counting.orElseThrow().id(), List.of(loss.get()));
+            }
+        }
+    }
+
+    /** Rows that count again may repeat others, and open doubts may have other effects now. This changes no row. */
+    private void reviewAccepted(DatasetState state, Pending before, Pending pending) throws IOException {
+        Set<String> touched = pending.touched();
+        Set<String> due = new LinkedHashSet<>();
+        for (String id : touched) {
+            Version version = pending.get(id);
+            boolean gains = before.find(id)
+                    .filter(old -> !old.stored().equals(version.stored())
+                            || !pending.counting(id).minus(before.counting(id)).isEmpty())
+                    .isPresent();
+            if (gains || version.decision().doubt().isPresent()) {
+                due.add(id);
+            }
+        }
+        state.doubted().stream()
+                .filter(version -> isAboutAny(version, touched))
+                .forEach(version -> due.add(version.id()));
+        for (String id : due) {
+            if (pending.accepted(id).isPresent()) {
+                admission.review(pending, id, Map.of());
+            }
+        }
+    }
+
+    private static boolean isAboutAny(Version version, Set<String> ids) {
+        return version.decision()
+                .doubt()
+                .filter(doubt -> doubt.others().stream().anyMatch(ids::contains))
+                .isPresent();
+    }
+}

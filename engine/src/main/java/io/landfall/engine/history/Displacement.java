@@ -1,0 +1,182 @@
+package io.landfall.engine.history;
+
+import io.landfall.contract.internal.history.Decision.Status;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.engine.history.VersionRows.Shared;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Keeps the ended rows up to date. A row is ended if any other accepted version displaces it. That depends on the two versions
+ * alone, so the order of arrival changes nothing, and rows count again when what displaced them is no longer accepted.
+ */
+final class Displacement {
+    private final Rules rules;
+    private final VersionRows rows;
+
+    Displacement(Rules rules, VersionRows rows) {
+        this.rules = rules;
+        this.rows = rows;
+    }
+
+    /** Some rows of one version that another displaces. */
+    record Loss(Version winner, Version loser, RowSet rows) {}
+
+    /** Gives a version another status. */
+    void set(Pending pending, String id, Status status, String successor) throws IOException {
+        Version version = pending.get(id);
+        put(pending, version.with(version.decision().to(status, successor)));
+    }
+
+    /** Stores a version whose status, rows or links have changed. */
+    void put(Pending pending, Version version) throws IOException {
+        Optional<Version> old = pending.accepted(version.id());
+        List<Loss> freed = old.isPresent() ? caused(pending, old.get()) : List.of();
+        pending.put(version);
+        if (version.status() == Status.ACCEPTED) {
+            update(pending, version, pending::counts);
+        } else {
+            pending.end(version, RowSet.NONE);
+        }
+        for (Version loser : freed.stream().map(Loss::loser).distinct().toList()) {
+            recalculate(pending, loser);
+        }
+    }
+
+    /** Finds the ended rows of an accepted version anew. */
+    void recalculate(Pending pending, Version version) throws IOException {
+        update(pending, version, loser -> false);
+    }
+
+    private void update(Pending pending, Version version, Predicate<Version> losers) throws IOException {
+        RowSet own = pending.lost(version.id());
+        if (rules.displacesByKey(version.stored().file())) {
+            own = own.plus(rows.repeatedKeys(version, rules.firstKeyCounts()));
+        }
+        for (Loss loss : losses(pending, version, true, losers)) {
+            if (loss.loser().id().equals(version.id())) {
+                own = own.plus(loss.rows());
+            } else {
+                pending.end(loss.loser(), pending.ended(loss.loser().id()).plus(loss.rows()));
+            }
+        }
+        pending.end(version, own);
+    }
+
+    /** What a version displaces. */
+    List<Loss> caused(Pending pending, Version version) throws IOException {
+        return losses(
+                pending, version, false, loser -> !pending.ended(loser.id()).isEmpty());
+    }
+
+    /** What displaces a version's rows. */
+    List<Loss> suffered(Pending pending, Version version) throws IOException {
+        return losses(pending, version, true, loser -> false);
+    }
+
+    private List<Loss> losses(Pending pending, Version version, boolean own, Predicate<Version> losers)
+            throws IOException {
+        List<Loss> losses = new ArrayList<>();
+        if (rules.searches(version.stored().file())
+                || !version.decision().links().isEmpty()
+                || pending.at(version.path()).size() > 1) {
+            Predicate<Version> wanted =
+                    other -> displacesByRow(version, other) && (winsRow(version, other) ? losers.test(other) : own);
+            for (Shared shared :
+                    rows.find(version, rules.pairs(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
+                Version other = pending.get(shared.other());
+                losses.add(
+                        winsRow(version, other)
+                                ? new Loss(version, other, shared.theirs())
+                                : new Loss(other, version, shared.mine()));
+            }
+        }
+        for (Version other : neighbours(pending, version)) {
+            boolean wins = rules.isLater(version, other);
+            if (wins ? losers.test(other) : own) {
+                losses.add(
+                        wins
+                                ? new Loss(version, other, byTime(version, other))
+                                : new Loss(other, version, byTime(other, version)));
+            }
+        }
+        losses.removeIf(loss -> loss.rows().isEmpty());
+        return losses;
+    }
+
+    /** Whether the contract decides between the equal keys of two versions. */
+    boolean byKey(Version one, Version other) {
+        return (rules.displacesByKey(one.stored().file())
+                        || rules.displacesByKey(other.stored().file()))
+                && rules.shareKeys(one, other)
+                && (!rules.keyIsPerSender() || one.sender().equals(other.sender()));
+    }
+
+    private boolean displacesByRow(Version one, Version other) {
+        return !one.id().equals(other.id()) && (byKey(one, other) || Links.is(Doubt.Answer.UPDATE, one, other));
+    }
+
+    private boolean winsRow(Version one, Version other) {
+        return byKey(one, other) || (rules.displacesByTime() && one.sender().equals(other.sender()))
+                ? rules.keyWins(one, other)
+                : Links.outranks(one, other);
+    }
+
+    /** The other accepted versions of its sender that share its time, if the series relates them by that. */
+    List<Version> neighbours(Pending pending, Version version) {
+        if (!rules.displacesByTime() || version.stored().rows() == 0) {
+            return List.of();
+        }
+        return pending.all(other -> other.status() == Status.ACCEPTED
+                && other.sender().equals(version.sender())
+                && shareTime(version, other)
+                && other.stored().rows() > 0
+                && !other.id().equals(version.id()));
+    }
+
+    private boolean shareTime(Version one, Version other) {
+        if (rules.is(SeriesRules.Kind.SNAPSHOTS)) {
+            return rules.day(one).equals(rules.day(other));
+        }
+        return rules.contract().overview().time().isEmpty()
+                || one.facts()
+                        .span()
+                        .flatMap(span -> other.facts().span().filter(span::overlaps))
+                        .isPresent();
+    }
+
+    private RowSet byTime(Version later, Version earlier) throws IOException {
+        if (Links.is(Doubt.Answer.ADD, later, earlier)) {
+            return rules.isComplete() ? afterFirstDay(later, earlier) : RowSet.NONE;
+        }
+        boolean updates = Links.is(Doubt.Answer.UPDATE, later, earlier);
+        if (rules.is(SeriesRules.Kind.SNAPSHOTS) || later.facts().span().isEmpty()) {
+            return updates ? RowSet.NONE : RowSet.ALL;
+        }
+        Span span = later.facts().span().get();
+        if (rules.isComplete()) {
+            return updates ? rows.within(earlier, span) : afterFirstDay(later, earlier);
+        }
+        if (earlier.facts().span().filter(span::covers).isPresent()) {
+            return updates ? RowSet.NONE : RowSet.ALL;
+        }
+        return updates ? rows.within(earlier, span) : RowSet.NONE;
+    }
+
+    /** The first day may be partial, so only its repeated rows end. */
+    private RowSet afterFirstDay(Version later, Version earlier) throws IOException {
+        RowSet repeated = rows.compare(later, earlier, rules.pairs()).theirs();
+        Optional<Span> rest = later.facts()
+                .span()
+                .map(span -> new Span(span.first().toLocalDate().plusDays(1).atStartOfDay(), span.last()))
+                .filter(span -> !span.first().isAfter(span.last()));
+        return rest.isPresent() ? repeated.plus(rows.within(earlier, rest.get())) : repeated;
+    }
+}

@@ -1,0 +1,212 @@
+package io.landfall.engine.history;
+
+import io.landfall.contract.internal.history.Decision.Status;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.Doubt.Answer;
+import io.landfall.contract.internal.history.Doubt.Topic;
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.text.Sha256;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Makes one question of the findings about a version, and carries out its answers. Each answer is tried to get its effect. */
+final class Doubts {
+    private static final int MAX_REASONS = 5;
+    private static final int SCOPE_DIGITS = 12;
+
+    private final Rules rules;
+    private final VersionRows rows;
+    private final Displacement displacement;
+    private final Effects effects;
+
+    Doubts(Rules rules, VersionRows rows, Displacement displacement) {
+        this.rules = rules;
+        this.rows = rows;
+        this.displacement = displacement;
+        this.effects = new Effects(rules, rows);
+    }
+
+    /**
+     * A version with what speaks against it.
+     *
+     * @param trial a fork in which it is accepted
+     */
+    record Case(String id, Pending trial, List<Finding> findings) {
+        Case {
+            findings = findings.stream()
+                    .filter(finding -> finding.weight() != Finding.Weight.NONE)
+                    .sorted(Comparator.comparing(Finding::topic)
+                            .thenComparing(finding -> finding.other().id()))
+                    .toList();
+        }
+
+        boolean waits() {
+            return findings.stream().anyMatch(finding -> finding.weight() == Finding.Weight.WAITS);
+        }
+
+        boolean isForeign() {
+            return findings.stream()
+                    .anyMatch(finding -> finding.topic() == Topic.FOREIGN
+                            || !finding.other().sender().equals(trial.get(id).sender()));
+        }
+
+        Topic topic() {
+            return findings.get(0).topic();
+        }
+
+        List<Answer> answers() {
+            return topic() == Topic.FOREIGN || topic() == Topic.LATE
+                    ? List.of(Answer.STORE, Answer.REFUSE)
+                    : List.of(Answer.REPLACE, Answer.UPDATE, Answer.ADD, Answer.REFUSE);
+        }
+
+        List<String> others() {
+            return findings.stream()
+                    .map(finding -> finding.other().id())
+                    .distinct()
+                    .toList();
+        }
+    }
+
+    /** Marks an accepted version as amber. The doubt gets its text and answers when all steps of the change are done. */
+    static void note(Pending pending, String id, List<Finding> findings) {
+        if (!findings.isEmpty()) {
+            Version version = pending.get(id);
+            Set<String> others =
+                    new TreeSet<>(version.decision().doubt().map(Doubt::others).orElse(List.of()));
+            findings.forEach(finding -> others.add(finding.other().id()));
+            pending.put(version.with(version.decision()
+                    .doubting(Optional.of(new Doubt(
+                            findings.get(0).topic(), "", Message.NONE, List.copyOf(others), true, List.of())))));
+        }
+    }
+
+    Doubt ask(Pending pending, Case open) throws IOException {
+        Map<Answer, Effect> tried = new LinkedHashMap<>();
+        for (Answer answer : open.answers()) {
+            tried.put(answer, effects.of(pending, answered(pending, open, answer)));
+        }
+        String hash =
+                Sha256.hex(Json.bytes(List.of(open.others(), tried.values()))).substring(0, SCOPE_DIGITS);
+        List<Answer> advised = open.findings().stream()
+                .filter(finding -> open.answers().contains(finding.recommended()))
+                .map(Finding::recommended)
+                .distinct()
+                .toList();
+        Answer advice = advised.size() == 1 ? advised.get(0) : Answer.UPDATE;
+        Effect update = tried.get(Answer.UPDATE);
+        if (Objects.equals(update, tried.get(Answer.ADD))
+                || (advice != Answer.UPDATE && Objects.equals(update, tried.get(Answer.REPLACE)))) {
+            tried.remove(Answer.UPDATE);
+        }
+        Answer recommended = tried.containsKey(advice) ? advice : Answer.ADD;
+        List<Doubt.Option> options = tried.entrySet().stream()
+                .map(each -> new Doubt.Option(each.getKey(), each.getValue()))
+                .sorted(Comparator.comparing(option -> option.answer() != recommended))
+                .toList();
+        return new Doubt(open.topic(), open.id() + "." + hash, text(open), open.others(), open.isForeign(), options);
+    }
+
+    private static Message text(Case open) {
+        List<Message> reasons = new ArrayList<>(
+                open.findings().stream().limit(MAX_REASONS).map(Finding::text).toList());
+        if (open.findings().size() > MAX_REASONS) {
+            reasons.add(Message.of("doubt.more").with("count", open.findings().size() - MAX_REASONS));
+        }
+        return Message.of("doubt.question").with("reasons", Message.all(reasons));
+    }
+
+    /** A fork in which the answer is carried out. */
+    Pending answered(Pending pending, Case open, Answer answer) throws IOException {
+        Pending fork = pending.fork();
+        if (answer == Answer.REFUSE) {
+            leaveOut(fork, fork.get(open.id()));
+            return fork;
+        }
+        fork.merge(open.trial());
+        for (Finding finding : open.findings()) {
+            Version other = fork.get(finding.other().id());
+            if (answer == Answer.STORE || finding.topic() == Topic.LATE) {
+                fork.put(Links.add(fork.get(open.id()), other, Answer.STORE, finding.rows()));
+            } else if (answer == Answer.REPLACE
+                    || (finding.topic() == Topic.FEWER_ROWS
+                            && open.others().stream()
+                                    .anyMatch(id -> open.trial().accepted(id).isPresent()))) {
+                // Beside a repetition, the answer is about that; a shorter edit still replaces the version before.
+                displacement.set(fork, other.id(), Status.REPLACED, open.id());
+            } else {
+                keepBoth(fork, open.id(), other, answer);
+            }
+        }
+        if (answer == Answer.UPDATE) {
+            updateEndedRows(fork, open.id());
+        }
+        Version version = fork.get(open.id());
+        fork.put(version.with(version.decision().doubting(Optional.empty())));
+        return fork;
+    }
+
+    /** What an amber version has ended counts again. */
+    private void leaveOut(Pending fork, Version version) throws IOException {
+        displacement.set(fork, version.id(), Status.LEFT_OUT, "");
+        if (version.status() == Status.ACCEPTED) {
+            for (Version ended : fork.all(other -> other.decision().successor().equals(version.id()))) {
+                displacement.set(fork, ended.id(), Status.ACCEPTED, "");
+            }
+        }
+    }
+
+    void keepBoth(Pending fork, String id, Version other, Answer answer) throws IOException {
+        Version version = fork.get(id);
+        if (version.decision().line().equals(other.decision().line())) {
+            Version split = version.decision().line().equals(id) ? other : version;
+            displacement.put(
+                    fork,
+                    split.with(
+                            split.decision().linked(split.id(), split.decision().links())));
+        }
+        if (other.status() != Status.ACCEPTED) {
+            displacement.set(fork, other.id(), Status.ACCEPTED, "");
+        }
+        long shared = Math.max(
+                rows.compare(version, other, rules.pairs()).mine().size(),
+                rows.compare(version, other, VersionRows.By.VALUES).mine().size());
+        displacement.put(fork, Links.add(fork.get(id), fork.get(other.id()), answer, shared));
+    }
+
+    /** Rows that were updated before are updated by this version too, so that they stay ended if the version in between goes. */
+    private void updateEndedRows(Pending fork, String id) throws IOException {
+        Version version = fork.get(id);
+        if (rules.displacesByTime()) {
+            return;
+        }
+        Version linked = version;
+        Predicate<Version> wanted = other -> !other.id().equals(id)
+                && !fork.ended(other.id()).isEmpty()
+                && rules.shareKeys(version, other)
+                && Links.between(version, other).isEmpty();
+        for (VersionRows.Shared shared :
+                rows.find(version, rules.pairs(), other -> fork.accepted(other).filter(wanted), Integer.MAX_VALUE)) {
+            if (shared.theirs().minus(fork.ended(shared.other())).isEmpty()) {
+                linked = Links.add(
+                        linked,
+                        fork.get(shared.other()),
+                        Answer.UPDATE,
+                        shared.mine().size());
+            }
+        }
+        fork.put(linked);
+    }
+}

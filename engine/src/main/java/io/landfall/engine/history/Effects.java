@@ -1,0 +1,81 @@
+package io.landfall.engine.history;
+
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.engine.history.VersionRows.Selection;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Calculates the effect of what a fork has changed. Questions, previews and commits all get theirs here. */
+final class Effects {
+    private final Rules rules;
+    private final VersionRows rows;
+
+    Effects(Rules rules, VersionRows rows) {
+        this.rules = rules;
+        this.rows = rows;
+    }
+
+    Effect of(Pending before, Pending fork) throws IOException {
+        List<Selection> ending = new ArrayList<>();
+        List<Selection> beginning = new ArrayList<>();
+        for (String id : new TreeSet<>(fork.touched())) {
+            Version now = fork.get(id);
+            Version old = before.find(id).orElse(now);
+            RowSet staying = old.stored().file().equals(now.stored().file())
+                            && old.sender().equals(now.sender())
+                    ? before.counting(id).intersect(fork.counting(id))
+                    : RowSet.NONE;
+            select(ending, old, before.counting(id).minus(staying));
+            select(beginning, now, fork.counting(id).minus(staying));
+        }
+        if (ending.isEmpty() && beginning.isEmpty()) {
+            return Effect.NONE;
+        }
+        Effect effect = rows.effect(ending, beginning);
+        return rules.is(SeriesRules.Kind.SNAPSHOTS) ? withLastDates(effect, before, fork) : effect;
+    }
+
+    private static void select(List<Selection> selections, Version version, RowSet rows) {
+        if (rows.sizeAmong(version.stored().rows()) > 0) {
+            selections.add(new Selection(version, rows));
+        }
+    }
+
+    /** The total of snapshots is that of each sender's last date. */
+    private Effect withLastDates(Effect effect, Pending before, Pending fork) throws IOException {
+        List<Effect.Slice> slices = new ArrayList<>();
+        for (Effect.Slice slice : effect.slices()) {
+            slices.add(new Effect.Slice(
+                    slice.sender(),
+                    slice.month(),
+                    slice.span(),
+                    slice.added(),
+                    slice.changed(),
+                    slice.removed(),
+                    rows.effect(last(before, slice), last(fork, slice)).totals()));
+        }
+        return new Effect(slices);
+    }
+
+    private List<Selection> last(Pending pending, Effect.Slice slice) {
+        YearMonth month = YearMonth.parse(slice.month());
+        List<Version> all = pending.all(version -> version.sender().equals(slice.sender())
+                && version.stored().rows() > 0
+                && YearMonth.from(rules.day(version)).equals(month)
+                && pending.counts(version));
+        Optional<LocalDate> day = all.stream().map(rules::day).max(Comparator.naturalOrder());
+        return all.stream()
+                .filter(version -> day.equals(Optional.of(rules.day(version))))
+                .map(version -> new Selection(version, pending.counting(version.id())))
+                .toList();
+    }
+}

@@ -1,0 +1,173 @@
+package io.landfall.engine.history;
+
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.Decision.Status;
+import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.message.Message;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What people and the janitor do to versions that are known. */
+final class Interventions {
+    private final Displacement displacement;
+    private final Admission admission;
+
+    Interventions(Displacement displacement, Admission admission) {
+        this.displacement = displacement;
+        this.admission = admission;
+    }
+
+    void replace(Pending pending, Version version, Version other) throws IOException {
+        for (Version ending : Stream.concat(
+                        inPlaceOf(pending, other).filter(next -> !Rules.areOfTwoSenders(next, other)).stream(),
+                        sameLine(pending, version).stream())
+                .toList()) {
+            if (!ending.id().equals(version.id())) {
+                displacement.set(pending, ending.id(), Status.REPLACED, version.id());
+            }
+        }
+        accept(pending, version);
+    }
+
+    void restore(Pending pending, Version version) throws IOException, ImpossibleStepException {
+        if (pending.counts(version)) {
+            throw new ImpossibleStepException(Message.of("doubt.counts-already").with("file", version.name()));
+        }
+        if (pending.lost(version.id()).size() >= Math.max(1, version.stored().rows())) {
+            throw new ImpossibleStepException(Message.of("doubt.not-kept"));
+        }
+        List<Version> ending = new ArrayList<>(sameLine(pending, version));
+        if (version.status() == Status.REPLACED) {
+            inPlaceOf(pending, version).ifPresent(ending::add);
+        } else if (version.status() == Status.ACCEPTED) {
+            displacement.suffered(pending, version).forEach(loss -> ending.add(loss.winner()));
+        }
+        for (Version other : ending) {
+            displacement.set(pending, other.id(), Status.REPLACED, version.id());
+        }
+        if (ending.isEmpty() && version.status() != Status.OVERWRITTEN) {
+            displacement.set(pending, version.id(), Status.WAITING, "");
+            reopen(pending, version);
+            admission.admit(pending, version.id(), Map.of());
+        } else {
+            accept(pending, version);
+        }
+    }
+
+    private void accept(Pending pending, Version version) throws IOException {
+        displacement.put(
+                pending,
+                version.status() == Status.ACCEPTED
+                        ? version
+                        : version.with(version.decision().to(Status.ACCEPTED, "")));
+        reopen(pending, version);
+    }
+
+    private static void reopen(Pending pending, Version version) {
+        pending.place(version.path())
+                .filter(place -> place.outcome() == Place.Outcome.WITHDRAWN)
+                .ifPresent(place ->
+                        Sightings.close(pending, new Step.Close(place.file(), place.unit(), Place.Outcome.READ)));
+    }
+
+    private static List<Version> sameLine(Pending pending, Version version) {
+        return pending.all(other -> other.status() == Status.ACCEPTED
+                && other.decision().line().equals(version.decision().line())
+                && !other.id().equals(version.id()));
+    }
+
+    /** The version itself if it is accepted, or else the one that has taken its place since. */
+    static Optional<Version> inPlaceOf(Pending pending, Version version) {
+        Set<String> seen = new HashSet<>();
+        Optional<Version> next = Optional.of(version);
+        while (next.isPresent()
+                && next.get().status() != Status.ACCEPTED
+                && seen.add(next.get().id())) {
+            next = pending.find(next.get().decision().successor());
+        }
+        return next.filter(found -> found.status() == Status.ACCEPTED);
+    }
+
+    /** Also ends the earlier edits that a renamed file had under its old name. */
+    void withdraw(Pending pending, String path) throws IOException {
+        Set<String> lines = pending.at(path).stream()
+                .map(version -> version.decision().line())
+                .collect(Collectors.toSet());
+        for (Version version : pending.all(other -> other.status() != Status.ERASED
+                && (other.path().equals(path)
+                        || (other.status() != Status.ACCEPTED
+                                && lines.contains(other.decision().line()))))) {
+            displacement.set(pending, version.id(), Status.WITHDRAWN, "");
+        }
+    }
+
+    void undo(Pending pending, Change change) throws IOException, ImpossibleStepException {
+        Map<String, Version> before =
+                change.before().stream().collect(Collectors.toMap(Version::id, Function.identity()));
+        List<Version> reverted = new ArrayList<>();
+        for (Version after : change.versions()) {
+            Version old =
+                    before.getOrDefault(after.id(), after.with(after.decision().to(Status.LEFT_OUT, "")));
+            if (isDecidedAlike(old, after) && isMadeAlike(old, after)) {
+                continue;
+            }
+            Version now = Decide.kept(pending, after.id());
+            if (now.status() != after.status() || !(isMadeAlike(old, after) || isMadeAlike(now, after))) {
+                throw new ImpossibleStepException(Message.of("doubt.changed-since")
+                        .with("file", now.name())
+                        .with("change", change.number()));
+            }
+            Version rows = isMadeAlike(old, after) ? now : now.with(old.stored(), old.facts());
+            reverted.add(isDecidedAlike(old, after) ? rows : rows.with(old.decision()));
+        }
+        if (reverted.isEmpty() || !change.canBeUndone()) {
+            throw new ImpossibleStepException(Message.of("doubt.no-undo").with("change", change.number()));
+        }
+        for (Version version : reverted) {
+            displacement.put(pending, version);
+            reopen(pending, version);
+        }
+    }
+
+    private static boolean isDecidedAlike(Version one, Version other) {
+        return one.decision().doubting(Optional.empty()).equals(other.decision().doubting(Optional.empty()));
+    }
+
+    /** Processing a version again with the same terms gives the same rows. */
+    private static boolean isMadeAlike(Version one, Version other) {
+        return one.stored().contract().equals(other.stored().contract())
+                && one.stored().corrections().equals(other.stored().corrections())
+                && one.sender().equals(other.sender());
+    }
+
+    /** What the expired versions displaced stays ended. The time of a waiting version has not begun. */
+    void expire(Pending pending, Instant before) throws IOException {
+        List<Version> old = pending.all(version -> version.stored().sealedAt().isBefore(before)
+                && !Set.of(Status.WAITING, Status.WITHDRAWN, Status.ERASED).contains(version.status()));
+        old.forEach(version -> pending.put(version.with(version.decision().to(Status.EXPIRED, ""))));
+        for (Version version : old) {
+            if (version.status() == Status.ACCEPTED) {
+                displacement
+                        .caused(pending, version)
+                        .forEach(loss -> pending.lose(loss.loser().id(), loss.rows()));
+            }
+        }
+    }
+
+    void erase(Pending pending, Version version) throws IOException, ImpossibleStepException {
+        if (version.status() != Status.WITHDRAWN) {
+            throw new ImpossibleStepException(Message.of("doubt.not-withdrawn").with("file", version.name()));
+        }
+        displacement.set(pending, version.id(), Status.ERASED, "");
+    }
+}

@@ -1,0 +1,87 @@
+package io.landfall.engine.history;
+
+import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.Version;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads and records what people answered about pairs of versions. */
+final class Links {
+    private Links() {}
+
+    /** The newest answer that lets two versions count together. */
+    static Optional<Decision.Link> between(Version one, Version other) {
+        if (one.decision().links().isEmpty() && other.decision().links().isEmpty()) {
+            return Optional.empty();
+        }
+        return Stream.concat(from(one, other), from(other, one))
+                .filter(link -> link.answer() != Doubt.Answer.STORE)
+                .max(Comparator.comparingInt(Decision.Link::rank));
+    }
+
+    static boolean is(Doubt.Answer answer, Version one, Version other) {
+        return between(one, other).filter(link -> link.answer() == answer).isPresent();
+    }
+
+    /** Whether a person has accepted so many foreign or late rows. */
+    static boolean accepts(Version version, Version other, long rows) {
+        return from(version, other).anyMatch(link -> link.answer() == Doubt.Answer.STORE && link.rows() >= rows);
+    }
+
+    /** Ranks order all versions, so that no three can update each other in a circle. */
+    static boolean outranks(Version one, Version other) {
+        return Comparator.comparingInt(Links::updateRank)
+                        .thenComparing(Version::id)
+                        .compare(one, other)
+                > 0;
+    }
+
+    private static int updateRank(Version version) {
+        return version.decision().links().stream()
+                .filter(link -> link.answer() == Doubt.Answer.UPDATE)
+                .mapToInt(Decision.Link::rank)
+                .max()
+                .orElse(0);
+    }
+
+    static Version add(Version version, Version other, Doubt.Answer answer, long rows) {
+        String line = other.decision().line();
+        int rank = 1
+                + Stream.of(version, other)
+                        .flatMap(each -> each.decision().links().stream())
+                        .mapToInt(Decision.Link::rank)
+                        .max()
+                        .orElse(0);
+        List<Decision.Link> links = new ArrayList<>(version.decision().links());
+        links.removeIf(link ->
+                link.line().equals(line) && (link.answer() == Doubt.Answer.STORE) == (answer == Doubt.Answer.STORE));
+        links.add(new Decision.Link(line, answer, rows, rank));
+        return version.with(version.decision().linked(version.decision().line(), links));
+    }
+
+    /** An edit keeps the answers about its sender's own rows. Those about foreign rows were for one content. */
+    static Version inherit(Pending pending, Version edit, Version before) {
+        Stream<Decision.Link> kept = before.decision().links().stream()
+                .filter(link -> link.answer() == Doubt.Answer.ADD
+                        || (link.answer() == Doubt.Answer.UPDATE
+                                && pending.find(link.line())
+                                        .filter(other -> Rules.areOfTwoSenders(edit, other))
+                                        .isEmpty()));
+        String line = before.decision().line();
+        Stream<Decision.Link> own = edit.decision().links().stream()
+                .filter(link -> link.answer() == Doubt.Answer.STORE)
+                .map(link -> link.line().equals(edit.decision().line())
+                        ? new Decision.Link(line, link.answer(), link.rows(), link.rank())
+                        : link);
+        return edit.with(edit.decision().linked(line, Stream.concat(kept, own).toList()));
+    }
+
+    private static Stream<Decision.Link> from(Version one, Version other) {
+        return one.decision().links().stream()
+                .filter(link -> link.line().equals(other.decision().line()));
+    }
+}

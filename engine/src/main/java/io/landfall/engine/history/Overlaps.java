@@ -1,0 +1,150 @@
+package io.landfall.engine.history;
+
+import io.landfall.contract.internal.history.Doubt.Answer;
+import io.landfall.contract.internal.history.Doubt.Topic;
+import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.history.Finding.Weight;
+import io.landfall.engine.history.VersionRows.Shared;
+import java.io.IOException;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Finds where a version does not fit its series, or where the series would end rows that are not its sender's. */
+final class Overlaps {
+    private final Rules rules;
+    private final VersionRows rows;
+    private final Displacement displacement;
+    private final Succession succession;
+
+    Overlaps(Rules rules, VersionRows rows, Displacement displacement, Succession succession) {
+        this.rules = rules;
+        this.rows = rows;
+        this.displacement = displacement;
+        this.succession = succession;
+    }
+
+    /** Compares an accepted version with those that share its time, and that count or are news. */
+    List<Finding> inTime(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
+        List<Finding> found = new ArrayList<>();
+        for (Version other : displacement.neighbours(pending, version)) {
+            boolean bothCount = pending.counts(version) && pending.counts(other);
+            if (!version.stored().file().wasCollected()
+                    && (bothCount || isNews.test(other))
+                    && Links.between(version, other).isEmpty()) {
+                misfit(pending, version, other, bothCount)
+                        .ifPresent(answer -> found.add(
+                                Finding.of(Topic.OVERLAP, other, other.stored().rows(), Weight.WAITS, answer)));
+            }
+        }
+        return found;
+    }
+
+    /** The recommended answer, if the two need one. */
+    private Optional<Answer> misfit(Pending pending, Version version, Version other, boolean bothCount)
+            throws IOException {
+        Version later = rules.isLater(version, other) ? version : other;
+        Version earlier = rules.isLater(version, other) ? other : version;
+        long had = earlier.stored().rows();
+        if (rules.is(SeriesRules.Kind.SNAPSHOTS) || later.facts().span().isEmpty()) {
+            long kept = rules.is(SeriesRules.Kind.SNAPSHOTS)
+                    ? succession.kept(later, earlier)
+                    : later.stored().rows();
+            return Succession.isClearlyFewer(kept, had) ? Optional.of(Answer.UPDATE) : Optional.empty();
+        }
+        Span span = later.facts().span().get();
+        Span before = earlier.facts().span().orElseThrow();
+        boolean asks;
+        if (rules.isComplete()) {
+            asks = bothCount && rules.key().isEmpty() && differOnFirstDay(pending, later, earlier, span);
+        } else {
+            asks = span.covers(before)
+                    ? Succession.isClearlyFewer(rows.within(later, before).size(), had)
+                    : bothCount;
+        }
+        return asks ? Optional.of(Answer.UPDATE) : Optional.empty();
+    }
+
+    /** Without a key, a corrected row of the first day looks like a new row beside one that was cut off. */
+    private boolean differOnFirstDay(Pending pending, Version later, Version earlier, Span span) throws IOException {
+        Span day = new Span(span.first(), span.first().toLocalDate().atTime(LocalTime.MAX));
+        return !rows.within(earlier, day).minus(pending.ended(earlier.id())).isEmpty()
+                && !rows.within(later, day)
+                        .minus(pending.ended(later.id()))
+                        .minus(rows.compare(later, earlier, rules.pairs()).mine())
+                        .isEmpty();
+    }
+
+    /** The later versions against which differing rows of a version lose. */
+    List<Finding> late(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
+        if (!rules.is(SeriesRules.Kind.OVERLAPPING)
+                || rules.key().isEmpty()
+                || version.stored().file().wasCollected()
+                || pending.ended(version.id()).isEmpty()) {
+            return List.of();
+        }
+        Predicate<Version> wanted = other -> rules.isLater(other, version)
+                && displacement.byKey(version, other)
+                && isNews.test(other)
+                && (!rules.isComplete() || !other.sender().equals(version.sender()));
+        List<Finding> found = new ArrayList<>();
+        for (Shared shared :
+                rows.find(version, rules.pairs(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
+            long differing = shared.mine().minus(shared.equal()).size();
+            if (differing > 0 && !Links.accepts(version, pending.get(shared.other()), differing)) {
+                found.add(Finding.of(Topic.LATE, pending.get(shared.other()), differing, Weight.AMBER, Answer.STORE));
+            }
+        }
+        return found;
+    }
+
+    /** The rows of a version that have the mark of another sender, or a key by which they end another's rows. */
+    List<Finding> foreign(Pending pending, Version version) throws IOException {
+        // Senders put files into their folder, and correct any file of theirs.
+        boolean isBySender = !version.sender().isEmpty()
+                && (!version.stored().corrections().isEmpty()
+                        || rules.contract().senders().ofFolder(version.name()).isPresent());
+        List<Finding> found = new ArrayList<>();
+        if (isBySender && rules.contract().senders().haveMarks()) {
+            long marked = rows.marks(version).entrySet().stream()
+                    .filter(mark -> !mark.getKey().equals(version.sender()))
+                    .mapToLong(Map.Entry::getValue)
+                    .sum();
+            found.add(new Finding(
+                    Topic.FOREIGN,
+                    version,
+                    marked,
+                    Weight.WAITS,
+                    Answer.REFUSE,
+                    Message.of("doubt.marks").with("rows", marked)));
+        }
+        if (rules.guardsKeys()
+                && (isBySender || rules.hasSeries())
+                && !version.stored().file().wasCollected()) {
+            Predicate<Version> wanted = other -> !other.sender().equals(version.sender())
+                    && !other.id().equals(version.id())
+                    && (rules.hasSeries()
+                            ? displacement.byKey(version, other)
+                                    && rules.keyWins(version, other)
+                                    && pending.counts(other)
+                            : !other.path().equals(version.path()));
+            for (Shared shared :
+                    rows.find(version, rules.pairs(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
+                found.add(Finding.of(
+                        Topic.FOREIGN,
+                        pending.get(shared.other()),
+                        shared.mine().size(),
+                        Weight.WAITS,
+                        Answer.REFUSE));
+            }
+        }
+        found.removeIf(finding -> finding.rows() == 0 || Links.accepts(version, finding.other(), finding.rows()));
+        return found;
+    }
+}

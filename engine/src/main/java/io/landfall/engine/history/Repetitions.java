@@ -1,0 +1,161 @@
+package io.landfall.engine.history;
+
+import io.landfall.contract.internal.history.Doubt.Answer;
+import io.landfall.contract.internal.history.Doubt.Topic;
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.engine.history.VersionRows.By;
+import io.landfall.engine.history.VersionRows.Shared;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Finds the rows of an accepted version that count in another as well, although neither the contract nor a person said so. */
+final class Repetitions {
+    /** So many files are enough to see that keys are numbers of lines. */
+    private static final int PROBED_FILES = 4;
+
+    /** 1.1 compared 16 rows of each file, so it did not ask about a file that is smaller than another by more than this factor. */
+    private static final int MAX_RATIO = 16;
+
+    private final Rules rules;
+    private final VersionRows rows;
+
+    Repetitions(Rules rules, VersionRows rows) {
+        this.rules = rules;
+        this.rows = rows;
+    }
+
+    /**
+     * The findings, one for each other version.
+     *
+     * @param isNews whether a mere resemblance to a version is worth a remark
+     */
+    List<Finding> find(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
+        if (!rules.asksAboutRepeats(version.stored().file())) {
+            return List.of();
+        }
+        Function<String, Optional<Version>> others = id -> pending.accepted(id)
+                .filter(other -> pending.counts(other)
+                        || isUpdated(version, other)
+                        || (!rules.hasSeries() && isNews.test(other)))
+                .filter(other -> !id.equals(version.id())
+                        && (!rules.is(SeriesRules.Kind.SNAPSHOTS)
+                                || rules.day(version).equals(rules.day(other))));
+        List<Shared> byKey =
+                byKey(pending, version, id -> others.apply(id).filter(other -> rules.shareKeys(version, other)));
+        boolean isOneFile = byKey.stream()
+                        .filter(shared -> isMost(shared.mine(), version, pending.get(shared.other())))
+                        .count()
+                == 1;
+        Map<String, Finding> found = new TreeMap<>();
+        for (Shared shared : byKey) {
+            Version other = pending.get(shared.other());
+            boolean isOwn = version.sender().isEmpty() || version.sender().equals(other.sender());
+            boolean resembles = isMost(isOneFile && isOwn ? shared.mine() : shared.equal(), version, other);
+            judge(pending, version, shared, resembles && isNews.test(other))
+                    .ifPresent(finding -> found.put(other.id(), finding));
+        }
+        if (rules.key().isEmpty() || rules.keyIsPerSender() || (!rules.hasSeries() && byKey.isEmpty())) {
+            for (Shared shared : rows.find(version, By.VALUES, others, Integer.MAX_VALUE)) {
+                Version other = pending.get(shared.other());
+                boolean isMost = isMost(shared.mine(), version, other);
+                if (isMost || (shared.dated() && !Rules.areOfTwoSenders(version, other))) {
+                    judge(pending, version, shared, isMost && isNews.test(other))
+                            .ifPresent(finding -> found.putIfAbsent(other.id(), finding));
+                }
+            }
+        }
+        return List.copyOf(found.values());
+    }
+
+    private static boolean isUpdated(Version version, Version other) {
+        return Links.is(Answer.UPDATE, version, other);
+    }
+
+    private List<Shared> byKey(Pending pending, Version version, Function<String, Optional<Version>> others)
+            throws IOException {
+        if (rules.key().isEmpty()) {
+            return List.of();
+        }
+        if (!rules.hasSeries()) {
+            List<Shared> some = rows.find(version, By.KEY, others, PROBED_FILES);
+            if (areLineNumbers(pending, version, some)) {
+                return List.of();
+            }
+            if (some.size() < PROBED_FILES) {
+                return some;
+            }
+        }
+        return rows.find(version, By.KEY, others, Integer.MAX_VALUE);
+    }
+
+    /** Before series, a key was unique only within a file. It identifies nothing if two other files have it for other rows. */
+    private static boolean areLineNumbers(Pending pending, Version version, List<Shared> some) {
+        RowSet seen = RowSet.NONE;
+        for (Shared shared : some) {
+            Version other = pending.get(shared.other());
+            if (isMost(shared.mine().minus(shared.equal()).intersect(seen), version, other)) {
+                return true;
+            }
+            seen = seen.plus(shared.mine().minus(shared.equal()));
+        }
+        return false;
+    }
+
+    private Optional<Finding> judge(Pending pending, Version version, Shared shared, boolean resembles) {
+        Version other = pending.get(shared.other());
+        long count = shared.mine().size();
+        if (Links.between(version, other).filter(link -> link.rows() >= count).isPresent()) {
+            return Optional.empty();
+        }
+        boolean isDoubled = !shared.mine().minus(pending.ended(version.id())).isEmpty()
+                && !shared.theirs().minus(pending.ended(other.id())).isEmpty();
+        long smaller = Math.min(version.stored().rows(), other.stored().rows());
+        boolean wasNoticed = resembles
+                && !rules.hasSeries()
+                && smaller * MAX_RATIO
+                        >= Math.max(version.stored().rows(), other.stored().rows());
+        return isDoubled || wasNoticed || (isUpdated(version, other) && !rules.displacesByTime())
+                ? Optional.of(Finding.of(
+                        Topic.REPEATS,
+                        other,
+                        count,
+                        wasNoticed ? rules.weightOfResemblance() : rules.weight(),
+                        recommend(version, other, shared)))
+                : Optional.empty();
+    }
+
+    private static Answer recommend(Version version, Version other, Shared shared) {
+        Optional<Span> span = version.facts().span();
+        boolean isApart = Rules.areOfTwoSenders(version, other)
+                || span.flatMap(own -> other.facts().span().filter(old -> !old.overlaps(own)))
+                        .isPresent();
+        if (isApart && shared.equal().isEmpty() && shared.mine().size() > 1) {
+            return Answer.ADD;
+        }
+        boolean isWithin = span.flatMap(own -> other.facts().span().filter(old -> !old.covers(own)))
+                .isEmpty();
+        boolean isOutdated = version.modified().isBefore(other.modified())
+                && isWithin
+                && 2 * shared.mine().size() > version.stored().rows();
+        if (Rules.areOfTwoSenders(version, other)
+                || shared.equal().size() == version.stored().rows()
+                || isOutdated) {
+            return Answer.REFUSE;
+        }
+        boolean leavesRows = span.flatMap(own -> other.facts().span().filter(old -> !own.covers(old)))
+                .isPresent();
+        return 2 * shared.theirs().size() > other.stored().rows() && !leavesRows ? Answer.REPLACE : Answer.UPDATE;
+    }
+
+    private static boolean isMost(RowSet pairs, Version one, Version other) {
+        return 2 * pairs.size() > Math.min(one.stored().rows(), other.stored().rows());
+    }
+}

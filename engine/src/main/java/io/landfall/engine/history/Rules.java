@@ -1,0 +1,190 @@
+package io.landfall.engine.history;
+
+import io.landfall.contract.current.FileOrder;
+import io.landfall.contract.dataset.ArrivalRules;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.PublishRules;
+import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.series.SeriesRules.KeyScope;
+import io.landfall.contract.internal.series.SeriesRules.Kind;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.sender.Senders;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** What a contract says about the relation of its files. Without a series, the properties of 1.0 and 1.1 are presets. */
+public final class Rules {
+    private final DatasetContract contract;
+    private final List<String> key;
+    private final ZoneId zone;
+    private final Comparator<Version> order;
+
+    public Rules(DatasetContract contract) {
+        this.contract = contract;
+        List<List<String>> keys = contract.fileRules().keys();
+        this.key = sameKey()
+                .map(PublishRules.SameKey::columns)
+                .orElse(keys.isEmpty() ? List.of() : keys.get(keys.size() - 1));
+        this.zone = contract.overview()
+                .time()
+                .map(contract::indexOf)
+                .filter(place -> place >= 0)
+                .map(place ->
+                        contract.columns().get(place).type() instanceof ColumnType.Timestamp time ? time.zone() : "")
+                .filter(name -> !name.isEmpty())
+                .map(ZoneId::of)
+                .orElse(ZoneOffset.UTC);
+        this.order = (hasSeries()
+                        ? Comparator.comparing((Version version) -> version.date(zone))
+                                .thenComparing(Version::modified)
+                                .thenComparing(version -> version.stored().sha256())
+                        : Comparator.comparing((Version version) -> new FileOrder(version.modified(), version.name())))
+                .thenComparing(Version::id);
+    }
+
+    public DatasetContract contract() {
+        return contract;
+    }
+
+    /** The columns that identify a row across files; empty if there are none. */
+    public List<String> key() {
+        return key;
+    }
+
+    /** The earliest version first. */
+    public Comparator<Version> order() {
+        return order;
+    }
+
+    /** The day of a snapshot. */
+    public LocalDate day(Version version) {
+        return version.date(zone).toLocalDate();
+    }
+
+    public boolean is(Kind kind) {
+        return contract.series().filter(series -> series.kind() == kind).isPresent();
+    }
+
+    /** Whether a file's rows are looked for in other files. */
+    public boolean searches(FileRef file) {
+        return displacesByKey(file) || asksAboutRepeats(file) || guardsKeys();
+    }
+
+    boolean hasSeries() {
+        return contract.series().isPresent();
+    }
+
+    boolean isComplete() {
+        return is(Kind.OVERLAPPING) && contract.series().orElseThrow().complete();
+    }
+
+    /** Whether versions of one sender displace each other by their spans or dates. */
+    boolean displacesByTime() {
+        return isComplete() || is(Kind.CUMULATIVE) || is(Kind.SNAPSHOTS);
+    }
+
+    /** Whether one row counts for each key, unasked. No one is there to answer for an API or a topic. */
+    boolean displacesByKey(FileRef file) {
+        return hasSeries()
+                ? !key.isEmpty() && (is(Kind.OVERLAPPING) || file.wasCollected())
+                : sameKey().isPresent();
+    }
+
+    /** Whether a key of one sender can end a row of another. */
+    boolean guardsKeys() {
+        Senders senders = contract.senders();
+        boolean isUnique = hasSeries()
+                ? is(Kind.OVERLAPPING)
+                : sameKey().isPresent()
+                        || contract.arrival().publish().cassandra().isPresent();
+        return isUnique
+                && !key.isEmpty()
+                && !senders.all().isEmpty()
+                && key.stream().noneMatch(senders.columns()::contains);
+    }
+
+    boolean asksAboutRepeats(FileRef file) {
+        boolean isRecording = contract.report()
+                .filter(report -> report.form().startsWith("recording"))
+                .isPresent();
+        return !file.wasCollected()
+                && !file.dataset().equals(Layout.PROBE)
+                && (hasSeries() ? !key.isEmpty() || !isRecording : skipsCopies() || hasDeliveries());
+    }
+
+    boolean firstKeyCounts() {
+        return !hasSeries()
+                && sameKey()
+                        .filter(rule -> rule.kept() != PublishRules.Kept.LAST)
+                        .isPresent();
+    }
+
+    /** Whether a row of one version counts in place of another's with its key. */
+    boolean keyWins(Version one, Version other) {
+        return isLater(one, other) != firstKeyCounts();
+    }
+
+    boolean isLater(Version one, Version other) {
+        return order.compare(one, other) > 0;
+    }
+
+    /** Whether equal keys in two versions mean one row. A file of an unknown sender may be anyone's. */
+    boolean shareKeys(Version one, Version other) {
+        KeyScope scope = contract.series().map(SeriesRules::keyScope).orElse(KeyScope.DATASET);
+        if ((is(Kind.SNAPSHOTS) || scope == KeyScope.SNAPSHOT) && !day(one).equals(day(other))) {
+            return false;
+        }
+        return !keyIsPerSender() || !areOfTwoSenders(one, other);
+    }
+
+    boolean keyIsPerSender() {
+        return contract.series()
+                .filter(series -> series.keyScope() == KeyScope.SENDER || series.keyScope() == KeyScope.SNAPSHOT)
+                .isPresent();
+    }
+
+    static boolean areOfTwoSenders(Version one, Version other) {
+        return !one.sender().isEmpty()
+                && !other.sender().isEmpty()
+                && !one.sender().equals(other.sender());
+    }
+
+    VersionRows.By pairs() {
+        return key.isEmpty() ? VersionRows.By.VALUES : VersionRows.By.KEY;
+    }
+
+    boolean skipsCopies() {
+        return contract.arrival().duplicates() == ArrivalRules.Duplicates.SKIP;
+    }
+
+    boolean hasDeliveries() {
+        return !hasSeries() && !contract.fileRules().delivery().isEmpty();
+    }
+
+    /** For what 1.1 sealed without a word. */
+    Finding.Weight weight() {
+        if (hasSeries()) {
+            return Finding.Weight.WAITS;
+        }
+        return contract.reading().mode() == ReadingRules.Mode.STRICT ? Finding.Weight.NONE : Finding.Weight.AMBER;
+    }
+
+    /** For a file that is mostly another, which 1.1 noticed too. */
+    Finding.Weight weightOfResemblance() {
+        return hasSeries() || contract.reading().mode() == ReadingRules.Mode.ASK
+                ? Finding.Weight.WAITS
+                : Finding.Weight.AMBER;
+    }
+
+    private Optional<PublishRules.SameKey> sameKey() {
+        return contract.arrival().publish().sameKey();
+    }
+}

@@ -1,0 +1,211 @@
+package io.landfall.engine.history;
+
+import io.landfall.contract.internal.history.Decision.Status;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.layout.FileRef;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What happens in the folder: new contents, known bytes, renames, and files that leave. */
+final class Sightings {
+    private final Rules rules;
+    private final Displacement displacement;
+    private final Admission admission;
+
+    Sightings(Rules rules, Displacement displacement, Admission admission) {
+        this.rules = rules;
+        this.displacement = displacement;
+        this.admission = admission;
+    }
+
+    static Optional<Version> known(Pending pending, Rules rules, Decide.Sighting seen) {
+        return pending.withBytes(seen.sha256()).stream()
+                .filter(version -> isSame(pending, rules, seen, version))
+                .max(Comparator.comparing(
+                                (Version version) -> holds(pending, seen.file().fileId(), version))
+                        .thenComparing(version -> version.status() == Status.ACCEPTED)
+                        .thenComparing(
+                                version -> version.path().equals(seen.file().fileId()))
+                        .thenComparing(version -> version.stored().sealedAt()));
+    }
+
+    private static boolean isSame(Pending pending, Rules rules, Decide.Sighting seen, Version version) {
+        boolean isHere = version.path().equals(seen.file().fileId());
+        if ((isHere || rules.hasSeries())
+                && version.status() != Status.ERASED
+                && !version.stored().variant().equals(seen.variant())) {
+            return false;
+        }
+        if (seen.file().wasCollected()) {
+            // An API or topic may return to an earlier value of a key.
+            return version.status() == Status.ACCEPTED
+                    && pending.ended(version.id()).isEmpty()
+                    && rules.skipsCopies();
+        }
+        boolean isOtherSender = !seen.sender().isEmpty()
+                && !seen.sender().equals(version.sender())
+                && (rules.hasSeries() || !version.sender().isEmpty());
+        boolean isOtherDate =
+                seen.date().isPresent() && !seen.date().equals(version.facts().date());
+        return isHere
+                || holds(pending, seen.file().fileId(), version)
+                || (!isOtherSender && !isOtherDate && rules.skipsCopies());
+    }
+
+    private static boolean holds(Pending pending, String path, Version version) {
+        return pending.place(path)
+                .filter(place -> place.version().equals(version.id()))
+                .isPresent();
+    }
+
+    void arrive(Pending pending, Version version, Map<Doubt.Topic, Doubt.Answer> lasting) throws IOException {
+        Version.Stored stored = version.stored();
+        Optional<Version> known = known(
+                pending,
+                rules,
+                new Decide.Sighting(
+                        stored.file(),
+                        stored.sha256(),
+                        stored.variant(),
+                        version.sender(),
+                        version.facts().date()));
+        if (known.isPresent()) {
+            repeat(
+                    pending,
+                    new Step.Repeat(
+                            stored.file(),
+                            stored.unit(),
+                            version.modified(),
+                            known.get().id()));
+            return;
+        }
+        pending.put(version);
+        Optional<Version> newer = pending.place(version.path())
+                .filter(place -> place.file().generation() > stored.file().generation())
+                .flatMap(place -> pending.accepted(place.version()))
+                .filter(held -> held.modified().isAfter(version.modified()));
+        if (newer.isPresent() && !rules.hasSeries()) {
+            displacement.set(
+                    pending, version.id(), Status.OVERWRITTEN, newer.get().id());
+            Doubts.note(
+                    pending,
+                    newer.get().id(),
+                    List.of(Finding.of(Doubt.Topic.NAME_REUSED, version, 0, rules.weight(), Doubt.Answer.ADD)));
+            return;
+        }
+        see(pending, stored.file(), stored.unit(), version.id());
+        admission.admit(pending, version.id(), lasting);
+    }
+
+    void repeat(Pending pending, Step.Repeat seen) throws IOException {
+        String path = seen.file().fileId();
+        Optional<Version> head = pending.place(path).flatMap(place -> pending.find(place.version()));
+        see(pending, seen.file(), seen.unit(), seen.version());
+        if (pending.find(seen.version()).isEmpty()
+                || head.filter(held -> held.id().equals(seen.version())).isPresent()) {
+            return;
+        }
+        Version version = pending.get(seen.version());
+        boolean isBack = version.path().equals(path)
+                || head.filter(held -> held.path().equals(path)
+                                && held.decision()
+                                        .line()
+                                        .equals(version.decision().line()))
+                        .isPresent();
+        boolean hasLeft = pending.place(version.path())
+                .filter(place -> place.version().equals(version.id()) && !place.gone())
+                .isEmpty();
+        boolean wasEdited = version.status() == Status.EDITED
+                || (version.status() == Status.REPLACED
+                        && pending.find(version.decision().successor())
+                                .filter(next -> next.path().equals(version.path()))
+                                .isPresent());
+        if (version.status() == Status.OVERWRITTEN || (isBack && wasEdited)) {
+            Instant modified = rules.hasSeries() || !isBack ? version.modified() : seen.modified();
+            pending.put(new Version(
+                    version.id(),
+                    path,
+                    seen.file().name(),
+                    modified,
+                    version.stored(),
+                    version.facts(),
+                    version.decision().to(Status.WAITING, "")));
+            admission.admit(pending, version.id(), Map.of());
+        } else if (isBack && version.status() == Status.ACCEPTED && head.isPresent()) {
+            putBack(pending, version, head.get());
+        } else if (hasLeft && !wasEdited) {
+            pending.put(version.movedTo(seen.file()));
+        }
+    }
+
+    /** The bytes of an accepted version are back in place of an edit that waits, or of a later export. */
+    private void putBack(Pending pending, Version version, Version head) throws IOException {
+        if (head.path().equals(version.path())
+                && (head.status() == Status.WAITING || rules.is(SeriesRules.Kind.OVERLAPPING))) {
+            admission.revert(pending, version, head);
+        }
+    }
+
+    void reread(Pending pending, Version old, Version fresh) throws IOException {
+        Version version = old.with(fresh.stored(), fresh.facts());
+        close(pending, new Step.Close(fresh.stored().file(), fresh.stored().unit(), Place.Outcome.READ));
+        if (old.status() != Status.ACCEPTED) {
+            pending.put(version);
+            admission.review(pending, old.id(), Map.of());
+        } else if (!admission.takesRows(pending, version)) {
+            pending.put(new Version(
+                    fresh.id(),
+                    old.path(),
+                    old.name(),
+                    old.modified(),
+                    fresh.stored(),
+                    fresh.facts(),
+                    fresh.decision()));
+            if (holds(pending, fresh.path(), old)) {
+                see(pending, fresh.stored().file(), fresh.stored().unit(), fresh.id());
+            }
+            admission.admit(pending, fresh.id(), Map.of());
+        }
+    }
+
+    static void close(Pending pending, Step.Close closed) {
+        Optional<Place> old = pending.place(closed.file().fileId());
+        if (old.filter(place -> place.file().generation() > closed.file().generation())
+                .isEmpty()) {
+            pending.put(new Place(
+                    closed.file(),
+                    closed.unit(),
+                    closed.outcome(),
+                    old.map(Place::version).orElse(""),
+                    old.filter(Place::gone).isPresent()));
+        }
+    }
+
+    private static void see(Pending pending, FileRef file, String unit, String version) {
+        Optional<Place> newer =
+                pending.place(file.fileId()).filter(place -> place.file().generation() > file.generation());
+        pending.put(new Place(
+                newer.map(Place::file).orElse(file),
+                newer.map(Place::unit).orElse(unit),
+                Place.Outcome.READ,
+                version,
+                false));
+    }
+
+    static void presence(Pending pending, Step.Presence step) {
+        pending.place(step.path()).ifPresent(place -> {
+            pending.put(new Place(place.file(), place.unit(), place.outcome(), place.version(), step.gone()));
+            pending.find(place.version())
+                    .filter(held ->
+                            pending.place(held.path()).filter(Place::gone).isPresent())
+                    .ifPresent(held -> pending.copyOf(held).ifPresent(copy -> pending.put(held.movedTo(copy.file()))));
+        });
+    }
+}

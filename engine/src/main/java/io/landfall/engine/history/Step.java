@@ -1,0 +1,72 @@
+package io.landfall.engine.history;
+
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.layout.FileRef;
+import java.time.Instant;
+import java.util.Map;
+
+/** Something that happens to a dataset. One change may take several steps. */
+public sealed interface Step {
+    /**
+     * A file was read and stored. It may still turn out to be a known version.
+     *
+     * @param lasting the answers that hold from now on for its sender or folder
+     */
+    record Arrive(Version version, Map<Doubt.Topic, Doubt.Answer> lasting) implements Step {}
+
+    /** A file has the bytes of a known version, so it was not read. */
+    record Repeat(FileRef file, String unit, Instant modified, String version) implements Step {}
+
+    /**
+     * A version was corrected or processed again. It keeps its id and status; if the new rows raise a question, they wait as a
+     * version of their own while the old ones count on.
+     */
+    record Reread(String id, Version version) implements Step {}
+
+    /** A generation has no rows of its own: it failed, asks how to read it, corrects others, or only records an end. */
+    record Close(FileRef file, String unit, Place.Outcome outcome) implements Step {}
+
+    /**
+     * A person answers the doubt of a version. If the effects are no longer those of the question, the version is asked anew.
+     *
+     * @param question its id; empty to answer whatever is asked now
+     */
+    record Reply(String version, String question, Doubt.Answer answer) implements Step {}
+
+    /** A person says that an amber version is right as it counts. */
+    record Confirm(String version) implements Step {}
+
+    /** A version counts in place of another. */
+    record Replace(String version, String other) implements Step {}
+
+    /** A kept version counts again, in place of its edit or replacement. */
+    record Restore(String version) implements Step {}
+
+    /** Ends all versions of the path with this file id. */
+    record Withdraw(String path) implements Step {}
+
+    /** Takes back what a change decided. */
+    record Undo(Change change) implements Step {}
+
+    /** A path has left the folder, or is back. */
+    record Presence(String path, boolean gone) implements Step {}
+
+    /** Ends the versions that were sealed before a time. Their parts must still be readable. */
+    record Expire(Instant before) implements Step {}
+
+    /** The rows and bytes of a withdrawn version are about to be removed. */
+    record Erase(String version) implements Step {}
+
+    /**
+     * Compares all versions again, after an adoption or under another contract. Rows that are doubled or lost make their versions amber.
+     *
+     * @param facts those that differ now, by the version's id
+     */
+    record Recompare(Map<String, Version.Facts> facts) implements Step {}
+
+    /** Brings the doubt of a version up to date, and applies lasting answers to it. */
+    record Review(String version, Map<Doubt.Topic, Doubt.Answer> lasting) implements Step {}
+}

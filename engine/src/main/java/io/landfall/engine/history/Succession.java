@@ -1,0 +1,214 @@
+package io.landfall.engine.history;
+
+import io.landfall.contract.internal.history.Decision.Status;
+import io.landfall.contract.internal.history.Doubt.Answer;
+import io.landfall.contract.internal.history.Doubt.Topic;
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.engine.history.VersionRows.Selection;
+import java.io.IOException;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Decides what a version means for the earlier ones of its path: an edit, a further version, or a name that is used again. */
+final class Succession {
+    private static final int TENTH = 10;
+
+    private final Rules rules;
+    private final VersionRows rows;
+    private final Displacement displacement;
+
+    Succession(Rules rules, VersionRows rows, Displacement displacement) {
+        this.rules = rules;
+        this.rows = rows;
+        this.displacement = displacement;
+    }
+
+    /**
+     * How a version relates to one that it might replace.
+     *
+     * @param kept how many rows of that one it has, equal or changed
+     * @param loss what speaks against replacing it
+     */
+    record Relation(Version before, boolean isEdit, long kept, Optional<Finding> loss) {}
+
+    Relation relate(Version version, Version before) throws IOException {
+        long had = before.stored().rows();
+        if (had == 0
+                || version.stored().file().wasCollected()
+                || version.stored().sha256().equals(before.stored().sha256())) {
+            return new Relation(before, true, had, Optional.empty());
+        }
+        Optional<Span> now = version.facts().span();
+        Optional<Span> then = before.facts().span();
+        boolean isApart = Rules.areOfTwoSenders(version, before)
+                || now.flatMap(span -> then.filter(old -> !old.overlaps(span))).isPresent();
+        long kept = isApart ? 0 : kept(version, before);
+        boolean hasSpan = now.flatMap(span ->
+                        then.filter(old -> rules.is(SeriesRules.Kind.CUMULATIVE) ? span.covers(old) : span.equals(old)))
+                .isPresent();
+        boolean isMostly = 2 * kept > Math.min(had, version.stored().rows())
+                || version.stored().rows() == 0;
+        if (isApart || !(hasSpan || isMostly)) {
+            return new Relation(
+                    before,
+                    false,
+                    kept,
+                    Optional.of(Finding.of(
+                            Topic.NAME_REUSED, before, had, rules.weight(), kept > 0 ? Answer.UPDATE : Answer.ADD)));
+        }
+        if (now.flatMap(span -> then.filter(
+                        old -> span.first().isAfter(old.first()) && span.last().isAfter(old.last())))
+                .isPresent()) {
+            long behind = rows.within(
+                            before,
+                            new Span(
+                                    then.orElseThrow().first(),
+                                    now.orElseThrow().first().minusNanos(1_000)))
+                    .minus(rows.compare(version, before, rules.pairs()).theirs())
+                    .size();
+            if (behind > 0) {
+                return new Relation(
+                        before,
+                        true,
+                        kept,
+                        Optional.of(Finding.of(Topic.MOVED_ON, before, behind, rules.weight(), Answer.UPDATE)));
+            }
+        }
+        return new Relation(
+                before,
+                true,
+                kept,
+                isClearlyFewer(kept, had)
+                        ? Optional.of(Finding.of(Topic.FEWER_ROWS, before, had - kept, rules.weight(), Answer.REPLACE))
+                        : Optional.empty());
+    }
+
+    static boolean isClearlyFewer(long rows, long before) {
+        return TENTH * (before - rows) > before;
+    }
+
+    long kept(Version version, Version before) throws IOException {
+        long paired = rows.compare(version, before, rules.pairs()).theirs().size();
+        if (!rules.key().isEmpty() || paired == before.stored().rows()) {
+            return paired;
+        }
+        Effect effect =
+                rows.effect(List.of(new Selection(before, RowSet.ALL)), List.of(new Selection(version, RowSet.ALL)));
+        return Math.max(paired, before.stored().rows() - effect.removed());
+    }
+
+    /** What holds even if the version waits: it ends the waiting ones that it edits, and those that were renamed leave its path. */
+    void clearPath(Pending pending, Version version) throws IOException {
+        for (Version before : earlier(pending, version, Set.of(Status.ACCEPTED, Status.WAITING))) {
+            Optional<Place> copy = pending.copyOf(before);
+            if (copy.isEmpty() && before.status() == Status.ACCEPTED) {
+                continue;
+            }
+            Relation relation = relate(version, before);
+            if (copy.isPresent()
+                    && (!relation.isEdit()
+                            || 2 * relation.kept() < before.stored().rows())) {
+                pending.put(before.movedTo(copy.get().file()));
+            } else if (before.status() == Status.WAITING
+                    && (!rules.hasSeries()
+                            || (relation.isEdit()
+                                    && relation.loss()
+                                            .filter(loss -> loss.topic() == Topic.MOVED_ON)
+                                            .isEmpty()))) {
+                displacement.set(pending, before.id(), relation.isEdit() ? Status.EDITED : Status.OVERWRITTEN, "");
+            }
+        }
+    }
+
+    /** Ends what a version replaces at its path. */
+    List<Finding> succeed(Pending pending, Version version) throws IOException {
+        List<Relation> relations = new ArrayList<>();
+        for (Version before : earlier(pending, version, Set.of(Status.ACCEPTED))) {
+            relations.add(relate(version, before));
+        }
+        Optional<Relation> edited = relations.stream()
+                .filter(Relation::isEdit)
+                .max(Comparator.comparing((Relation relation) -> relation.before()
+                                .stored()
+                                .sha256()
+                                .equals(version.stored().sha256()))
+                        .thenComparingLong(Relation::kept)
+                        .thenComparing(Relation::before, rules.order()));
+        if (edited.isPresent()) {
+            Version before = edited.get().before();
+            displacement.set(
+                    pending,
+                    before.id(),
+                    edited.get().loss().isPresent() ? Status.OVERWRITTEN : Status.EDITED,
+                    version.id());
+            pending.put(Links.inherit(pending, version, before));
+            return withEarlierLosses(pending, version, edited.get());
+        }
+        // A path that has several versions was asked about before.
+        if (relations.size() != 1
+                || pending.at(version.path()).stream()
+                                .filter(other -> other.status() == Status.ACCEPTED)
+                                .count()
+                        > 1) {
+            return List.of();
+        }
+        if (rules.hasSeries()) {
+            return relations.get(0).loss().stream().toList();
+        }
+        displacement.set(pending, relations.get(0).before().id(), Status.OVERWRITTEN, version.id());
+        return withEarlierLosses(pending, version, relations.get(0));
+    }
+
+    /** An open doubt about lost rows passes to the successor. */
+    List<Finding> withEarlierLosses(Pending pending, Version version, Relation relation) throws IOException {
+        List<Finding> found = new ArrayList<>(relation.loss().stream().toList());
+        for (Version lost : doubtedLosses(pending, relation.before())) {
+            pending.put(lost.with(lost.decision().to(lost.status(), version.id())));
+            relate(version, lost).loss().ifPresent(found::add);
+        }
+        return found;
+    }
+
+    /** The versions that an amber one has ended, and that its doubt is about. */
+    static List<Version> doubtedLosses(Pending pending, Version version) {
+        return version.decision().doubt().stream()
+                .flatMap(doubt -> doubt.others().stream())
+                .flatMap(id -> pending.find(id).stream())
+                .filter(other -> other.decision().successor().equals(version.id()))
+                .toList();
+    }
+
+    private List<Version> earlier(Pending pending, Version version, Set<Status> wanted) {
+        List<Version> found = pending.at(version.path());
+        boolean isInFolder = pending.place(version.path())
+                .filter(place -> place.version().equals(version.id()))
+                .isPresent();
+        found.removeIf(other -> other.id().equals(version.id())
+                || !wanted.contains(other.status())
+                || isFurther(version, other)
+                || (!isInFolder && other.modified().isAfter(version.modified()))
+                || (!version.decision().line().equals(other.decision().line())
+                        && Links.between(version, other).isPresent()));
+        return found;
+    }
+
+    private boolean isFurther(Version version, Version before) {
+        if (version.stored().sha256().equals(before.stored().sha256())) {
+            return false;
+        }
+        if (rules.is(SeriesRules.Kind.SNAPSHOTS)) {
+            return !rules.day(version).equals(rules.day(before));
+        }
+        return rules.is(SeriesRules.Kind.OVERLAPPING)
+                && version.date(ZoneOffset.UTC).isAfter(before.date(ZoneOffset.UTC));
+    }
+}

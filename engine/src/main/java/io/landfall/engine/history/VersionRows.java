@@ -1,0 +1,64 @@
+package io.landfall.engine.history;
+
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.history.Version;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Facts about the stored rows of versions, whether they count or not. Values are compared as today's contract types them,
+ * without the columns that come from the sender, the sheet or the file's date, unless those are part of the key.
+ */
+public interface VersionRows {
+    /** What makes two rows a pair. */
+    enum By {
+        /** The key, with the row's year if that is its scope. A row that lacks a part of it has no pair. */
+        KEY,
+        /** All values. Of equal rows that one version has n times and the other m times, the first min(n, m) are pairs. */
+        VALUES
+    }
+
+    /**
+     * The pairs between a version and another.
+     *
+     * @param other the id of the other version
+     * @param equal those of {@code mine} whose pair has the same values
+     * @param dated whether any of {@code mine} has a date
+     */
+    record Shared(String other, RowSet mine, RowSet theirs, RowSet equal, boolean dated) {}
+
+    /** Some rows of a version. The set may have numbers that no stored row has, as {@link RowSet#ALL} does. */
+    record Selection(Version version, RowSet rows) {}
+
+    /**
+     * Finds the other versions that share rows with one, among those of the state and those that are arriving.
+     *
+     * @param among gives the version of an id if it is wanted. Its stored rows are the ones to compare.
+     * @param limit the search may stop after so many, the latest arrivals first
+     */
+    List<Shared> find(Version version, By by, Function<String, Optional<Version>> among, int limit) throws IOException;
+
+    /** The pairs between two versions; its sets are empty if there are none. */
+    Shared compare(Version version, Version other, By by) throws IOException;
+
+    /** The rows whose time is in a span. */
+    RowSet within(Version version, Span span) throws IOException;
+
+    /** The rows whose key is in a later row of the same version, or in an earlier one if the first counts. */
+    RowSet repeatedKeys(Version version, boolean firstCounts) throws IOException;
+
+    /** How many rows have the mark of each sender, by the sender's id. */
+    Map<String, Long> marks(Version version) throws IOException;
+
+    /**
+     * What it does when some rows stop counting and others start. Within a sender and month, equal rows cancel, and of the others
+     * those with one key, or without a key those that are mostly alike, are changed. Totals are the plain differences of the sums.
+     * Rows of snapshots are dated by their version, and are pairs only within a day.
+     */
+    Effect effect(List<Selection> ending, List<Selection> beginning) throws IOException;
+}
