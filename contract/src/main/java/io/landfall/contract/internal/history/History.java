@@ -8,6 +8,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerFiles;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -68,7 +69,7 @@ public final class History {
         if (anew && (!isInForce(files) || completed(1).isEmpty())) {
             return new News(readLedger(), List.of());
         }
-        DatasetState folded = anew ? new DatasetState() : state;
+        DatasetState folded = anew ? Snapshots.newest(files, dataset) : state;
         List<Change> changes = new ArrayList<>();
         for (Optional<Change> next = completed(folded.number() + 1);
                 next.isPresent();
@@ -86,7 +87,14 @@ public final class History {
 
     /** The change with a number, if it is committed. */
     public Optional<Change> change(long number) throws IOException {
-        return files.read(HistoryLayout.change(dataset, number)).map(json -> Json.read(json, Change.class));
+        String path = HistoryLayout.change(dataset, number);
+        try {
+            return files.read(path).map(json -> Json.read(json, Change.class));
+        } catch (UncheckedIOException e) {
+            throw new UncheckedIOException(
+                    "the change " + path + " is damaged, so it is not known which rows count; restore it from a copy",
+                    e.getCause());
+        }
     }
 
     private Optional<Change> completed(long number) throws IOException {
