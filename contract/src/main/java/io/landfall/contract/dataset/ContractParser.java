@@ -85,12 +85,9 @@ final class ContractParser {
         }
         Senders senders = SendersParser.read(
                 document, problems, properties.value(SendersParser.SENDERS), columns, reading.fromSender());
-        OverviewColumns overview = OverviewColumns.read(
-                document,
-                problems,
-                properties.value(OverviewColumns.PROPERTY),
-                columns,
-                arrival.publish().month());
+        OverviewColumns overview = new OverviewParser(
+                        document, problems, properties.value(OverviewColumns.PROPERTY), columns)
+                .read(arrival.publish().month(), report);
         if (!problems.none()) {
             throw new InvalidContractException(problems.inOrder());
         }

@@ -1,11 +1,8 @@
 package io.landfall.contract.dataset;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import java.util.Comparator;
+import io.landfall.contract.internal.total.Summaries;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The columns that a dataset is summed up by ({@code landfall.overview}), declared or guessed.
@@ -13,8 +10,10 @@ import java.util.stream.Stream;
  * @param time its dates say which period a row belongs to
  * @param sums the amounts and quantities, which are added up wherever totals are shown; the dataset's total first
  * @param category totals are shown for each of its values
+ * @param summaries the numbers that are not plainly added up; its type is internal
  */
-public record OverviewColumns(Optional<String> time, List<String> sums, Optional<String> category) {
+public record OverviewColumns(
+        Optional<String> time, List<String> sums, Optional<String> category, Summaries summaries) {
 
     /** Rows are only counted, by their arrival. */
     public static final OverviewColumns NONE = new OverviewColumns(Optional.empty(), List.of(), Optional.empty());
@@ -26,43 +25,14 @@ public record OverviewColumns(Optional<String> time, List<String> sums, Optional
         sums = List.copyOf(sums);
     }
 
+    /** With plain sums only. */
+    public OverviewColumns(Optional<String> time, List<String> sums, Optional<String> category) {
+        this(time, sums, category, Summaries.NONE);
+    }
+
     /** The column whose sum is the dataset's total. */
     public Optional<String> total() {
         return sums.stream().findFirst();
-    }
-
-    /**
-     * Parses the property at a place.
-     *
-     * @param month the column of the monthly workbooks
-     */
-    static OverviewColumns read(
-            ContractDocument document,
-            ContractProblems problems,
-            JsonPointer place,
-            List<Column> columns,
-            Optional<String> month) {
-        List<Column> times = columns.stream()
-                .filter(column ->
-                        column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp)
-                .toList();
-        List<Column> numbers = numbers(columns);
-        return new OverviewColumns(
-                declared(document, problems, place.appendProperty("time"), times, "dates")
-                        .or(() -> month)
-                        .or(() -> times.stream().map(Column::name).findFirst()),
-                Stream.concat(
-                                declared(document, problems, place.appendProperty("total"), numbers, "numbers")
-                                        .stream(),
-                                sums(document, problems, place.appendProperty("sums"), numbers))
-                        .distinct()
-                        .toList(),
-                declared(
-                        document,
-                        problems,
-                        place.appendProperty("category"),
-                        categories(columns),
-                        "texts or integers"));
     }
 
     /** The columns that can be added up. */
@@ -79,40 +49,5 @@ public record OverviewColumns(Optional<String> time, List<String> sums, Optional
         return columns.stream()
                 .filter(column -> column.type() instanceof ColumnType.Text || column.type() instanceof ColumnType.Int64)
                 .toList();
-    }
-
-    private static Stream<String> sums(
-            ContractDocument document, ContractProblems problems, JsonPointer place, List<Column> numbers) {
-        List<String> declared = IntStream.range(0, document.at(place).size())
-                .boxed()
-                .flatMap(i -> declared(document, problems, place.appendIndex(i), numbers, "numbers").stream())
-                .toList();
-        return numbers.stream()
-                .filter(column -> document.at(place).isArray()
-                        ? declared.contains(column.name())
-                        : SummedHeaders.isSummed(header(column)))
-                .sorted(Comparator.comparingInt((Column column) -> SummedHeaders.rank(header(column)))
-                        .thenComparingInt(column -> column.title().length()))
-                .map(Column::name);
-    }
-
-    private static String header(Column column) {
-        return column.title() + " " + column.source() + " " + column.unit().orElse("");
-    }
-
-    private static Optional<String> declared(
-            ContractDocument document,
-            ContractProblems problems,
-            JsonPointer place,
-            List<Column> possible,
-            String kind) {
-        List<String> names = possible.stream().map(Column::name).toList();
-        Optional<String> name = document.text(place);
-        name.filter(given -> !names.contains(given))
-                .ifPresent(given -> problems.value(
-                        place,
-                        MessageExcerpt.quoted(given) + " is not a column with " + kind
-                                + NearestName.hint(given, names)));
-        return name;
     }
 }

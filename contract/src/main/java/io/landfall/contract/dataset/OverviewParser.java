@@ -1,0 +1,122 @@
+package io.landfall.contract.dataset;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import io.landfall.contract.internal.total.Summaries;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Parses {@code landfall.overview}, and guesses what it leaves open. */
+final class OverviewParser {
+
+    private final ContractDocument document;
+    private final ContractProblems problems;
+    private final JsonPointer place;
+    private final List<Column> columns;
+
+    OverviewParser(ContractDocument document, ContractProblems problems, JsonPointer place, List<Column> columns) {
+        this.document = document;
+        this.problems = problems;
+        this.place = place;
+        this.columns = columns;
+    }
+
+    /** Unless it is declared, rows are dated by the column of the monthly workbooks, or else by that of the report. */
+    OverviewColumns read(Optional<String> month, Optional<ReportBinding> report) {
+        List<Column> times = columns.stream()
+                .filter(column ->
+                        column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp)
+                .toList();
+        Optional<String> time = declared(place.appendProperty("time"), times, "dates")
+                .or(() -> month)
+                .or(() -> report.flatMap(binding -> binding.column("time")).filter(names(times)::contains))
+                .or(() -> names(times).stream().findFirst());
+        Summaries summaries = new Summaries(
+                list(place.appendProperty("last"), this::number),
+                byNumber("means", weight -> number(weight).orElse("")),
+                byNumber("per", units -> list(units, this::category)));
+        List<String> others = Stream.concat(summaries.last().stream(), summaries.means().keySet().stream())
+                .toList();
+        return new OverviewColumns(
+                time,
+                Stream.concat(number(place.appendProperty("total")).stream(), sums(others))
+                        .distinct()
+                        .toList(),
+                category(place.appendProperty("category")),
+                summaries);
+    }
+
+    private Stream<String> sums(List<String> others) {
+        JsonPointer sums = place.appendProperty("sums");
+        List<String> declared = list(sums, this::number);
+        others.stream()
+                .filter(name -> declared.contains(name) || Collections.frequency(others, name) > 1)
+                .distinct()
+                .sorted()
+                .forEach(name -> problems.key(
+                        place,
+                        "has " + MessageExcerpt.quoted(name) + " more than once in sums, last and means; keep one"));
+        return OverviewColumns.numbers(columns).stream()
+                .filter(column -> !others.contains(column.name()))
+                .filter(column -> document.at(sums).isArray()
+                        ? declared.contains(column.name())
+                        : SummedHeaders.isSummed(header(column)))
+                .sorted(Comparator.comparingInt((Column column) -> SummedHeaders.rank(header(column)))
+                        .thenComparingInt(column -> column.title().length()))
+                .map(Column::name);
+    }
+
+    private <T> Map<String, T> byNumber(String key, Function<JsonPointer, T> value) {
+        JsonPointer map = place.appendProperty(key);
+        Map<String, T> values = new HashMap<>();
+        document.at(map).fieldNames().forEachRemaining(name -> {
+            check(map.appendProperty(name), name, OverviewColumns.numbers(columns), "numbers");
+            values.put(name, value.apply(map.appendProperty(name)));
+        });
+        return values;
+    }
+
+    private List<String> list(JsonPointer array, Function<JsonPointer, Optional<String>> item) {
+        return IntStream.range(0, document.at(array).size())
+                .mapToObj(array::appendIndex)
+                .map(item)
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<String> number(JsonPointer at) {
+        return declared(at, OverviewColumns.numbers(columns), "numbers");
+    }
+
+    private Optional<String> category(JsonPointer at) {
+        return declared(at, OverviewColumns.categories(columns), "texts or integers");
+    }
+
+    private Optional<String> declared(JsonPointer at, List<Column> possible, String kind) {
+        Optional<String> name = document.text(at);
+        name.ifPresent(given -> check(at, given, possible, kind));
+        return name;
+    }
+
+    private void check(JsonPointer at, String name, List<Column> possible, String kind) {
+        List<String> names = names(possible);
+        if (!names.contains(name)) {
+            problems.value(
+                    at, MessageExcerpt.quoted(name) + " is not a column with " + kind + NearestName.hint(name, names));
+        }
+    }
+
+    private static List<String> names(List<Column> some) {
+        return some.stream().map(Column::name).toList();
+    }
+
+    private static String header(Column column) {
+        return column.title() + " " + column.source() + " " + column.unit().orElse("");
+    }
+}

@@ -1,0 +1,23 @@
+package io.landfall.contract.internal.total;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What {@code landfall.overview} declares beside plain sums.
+ *
+ * @param last the numbers of which each sender's last time counts
+ * @param means for each number that is averaged, the column that weights it
+ * @param per for each number that declares them, the columns across which it is never added
+ */
+public record Summaries(List<String> last, Map<String, String> means, Map<String, List<String>> per) {
+
+    public static final Summaries NONE = new Summaries(List.of(), Map.of(), Map.of());
+
+    /** Copies the collections. */
+    public Summaries {
+        last = List.copyOf(last);
+        means = Map.copyOf(means);
+        per = Map.copyOf(per);
+    }
+}

@@ -1,0 +1,144 @@
+package io.landfall.contract.internal.total;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.schedule.DeliveryRules;
+import io.landfall.contract.total.UnitColumns;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** How a dataset is added up, by {@code landfall.overview} and {@code landfall.series}. Every total comes from here. */
+public final class TotalRules {
+
+    private final DatasetContract contract;
+    private final ZoneId zone;
+
+    private TotalRules(DatasetContract contract) {
+        this.contract = contract;
+        this.zone = zoneOf(contract.overview().time().orElse(""));
+    }
+
+    public static TotalRules of(DatasetContract contract) {
+        return new TotalRules(contract);
+    }
+
+    public DatasetContract contract() {
+        return contract;
+    }
+
+    /** The column that dates a row, unless the files are {@linkplain #isSnapshots snapshots}. */
+    public Optional<String> time() {
+        return contract.overview().time();
+    }
+
+    /** Where an instant has its day: a timestamp with a zone, or a time of modification. Other times stay as written. */
+    public ZoneId zone() {
+        return zone;
+    }
+
+    /** The same for any column: its own zone, or else that of the deliveries, or else UTC. */
+    public ZoneId zoneOf(String column) {
+        int place = contract.indexOf(column);
+        return place >= 0
+                        && contract.columns().get(place).type() instanceof ColumnType.Timestamp time
+                        && !time.zone().isEmpty()
+                ? ZoneId.of(time.zone())
+                : contract.arrival().deliveries().orElse(DeliveryRules.MONTHLY).zone();
+    }
+
+    /** Whether rows have the {@link #day} of their version, and a total takes only each sender's last day in its period. */
+    public boolean isSnapshots() {
+        return contract.series()
+                .filter(series -> series.kind() == SeriesRules.Kind.SNAPSHOTS)
+                .isPresent();
+    }
+
+    /** The day of a snapshot. */
+    public LocalDate day(Version version) {
+        return version.date(zone).toLocalDate();
+    }
+
+    /** The numbers that have a total, the dataset's total first. */
+    public List<Measure> measures() {
+        OverviewColumns overview = contract.overview();
+        return Stream.of(
+                        overview.sums().stream(),
+                        overview.summaries().last().stream(),
+                        contract.columns().stream()
+                                .map(Column::name)
+                                .filter(overview.summaries().means()::containsKey))
+                .flatMap(Function.identity())
+                .distinct()
+                .map(this::measure)
+                .toList();
+    }
+
+    /** The column of the dataset's total. */
+    public Optional<String> total() {
+        return contract.overview()
+                .total()
+                .or(() -> measures().stream().map(Measure::column).findFirst());
+    }
+
+    /** How any column of numbers is summarised. */
+    public Measure measure(String column) {
+        Summaries declared = contract.overview().summaries();
+        List<String> per = Optional.ofNullable(declared.per().get(column))
+                .orElseGet(() -> UnitColumns.of(contract, column).map(Column::name).stream()
+                        .toList());
+        return new Measure(
+                column,
+                summary(column, declared),
+                Optional.ofNullable(declared.means().get(column)),
+                per);
+    }
+
+    private Measure.Summary summary(String column, Summaries declared) {
+        if (declared.means().containsKey(column)) {
+            return Measure.Summary.MEAN;
+        }
+        if (declared.last().contains(column)) {
+            return isSnapshots() ? Measure.Summary.SUM : Measure.Summary.LAST;
+        }
+        return contract.overview().sums().contains(column) ? Measure.Summary.SUM : Measure.Summary.NONE;
+    }
+
+    /** Whether a version may have rows in some days. */
+    public boolean touches(Version version, Days days) {
+        return isSnapshots()
+                ? days.contains(day(version))
+                : days.mayHave(version.facts().span());
+    }
+
+    /** Those of some counting versions that a total of some days reads; of snapshots, those of each sender's last day. */
+    public List<Version> taken(Collection<Version> counting, Days days) {
+        List<Version> within =
+                counting.stream().filter(version -> touches(version, days)).toList();
+        if (!isSnapshots()) {
+            return within;
+        }
+        Map<String, LocalDate> last = lastDays(within);
+        return within.stream()
+                .filter(version -> day(version).equals(last.get(version.sender())))
+                .toList();
+    }
+
+    /** The last day of each sender's snapshots, by the sender's id. */
+    Map<String, LocalDate> lastDays(Collection<Version> versions) {
+        Map<String, LocalDate> last = new TreeMap<>();
+        versions.forEach(version ->
+                last.merge(version.sender(), day(version), (one, other) -> one.isAfter(other) ? one : other));
+        return last;
+    }
+}
