@@ -60,6 +60,7 @@ final class ColumnsParser {
      *
      * @param header whether the files have a header
      * @param parameters the companions' parameters by name
+     * @param dateColumn the one that takes the date of the file
      */
     static List<Column> read(
             ContractDocument document,
@@ -67,7 +68,8 @@ final class ColumnsParser {
             FileFormat format,
             boolean header,
             Map<String, Companion.Parameter> parameters,
-            ReadingRulesParser reading) {
+            ReadingRulesParser reading,
+            Optional<String> dateColumn) {
         ColumnPositionsParser positions = new ColumnPositionsParser(document, problems, format, header);
         ColumnsParser declared = new ColumnsParser(document, problems, positions, parameters);
         List<CustomProperties> properties = new ArrayList<>();
@@ -78,7 +80,7 @@ final class ColumnsParser {
         List<Column> columns = new ArrayList<>();
         for (int i = 0; i < properties.size(); i++) {
             CustomProperties own = properties.get(i);
-            declared.column(COLUMNS.appendIndex(i), i, own).ifPresent(column -> {
+            declared.column(COLUMNS.appendIndex(i), i, own, dateColumn).ifPresent(column -> {
                 columns.add(column);
                 reading.add(column, own);
             });
@@ -99,7 +101,8 @@ final class ColumnsParser {
         }
     }
 
-    private Optional<Column> column(JsonPointer place, int index, CustomProperties properties) {
+    private Optional<Column> column(
+            JsonPointer place, int index, CustomProperties properties, Optional<String> dateColumn) {
         String name = document.text(place.appendProperty("name")).orElse("");
         String source =
                 document.text(place.appendProperty("physicalName")).orElse(name).strip();
@@ -109,7 +112,8 @@ final class ColumnsParser {
         Presence presence = presence(properties.value(PRESENCE), rules.required());
         Optional<String> minimumFrom = limits.from(properties, CompanionLimitsParser.MINIMUM_FROM, type);
         Optional<String> maximumFrom = limits.from(properties, CompanionLimitsParser.MAXIMUM_FROM, type);
-        Optional<String> fromName = fromName(properties);
+        Optional<String> fromName =
+                dateColumn.equals(Optional.of(name)) ? fromFileDate(place, index, properties) : fromName(properties);
         if (name.isEmpty()) {
             return Optional.empty();
         }
@@ -149,6 +153,15 @@ final class ColumnsParser {
                     "the header " + MessageExcerpt.quoted(source) + " is read by properties[" + sameSource
                             + "] too; distinguish them by " + ColumnPositionsParser.POSITION);
         }
+    }
+
+    /** Like a value from a name, the date of a file has no field in it. */
+    private Optional<String> fromFileDate(JsonPointer place, int index, CustomProperties properties) {
+        if (fromName(properties).isPresent() || positions.of(index) > 0) {
+            problems.value(
+                    place, "is the dateColumn of landfall.series; leave out its position or its value from a name");
+        }
+        return Optional.of("(.*)");
     }
 
     private Optional<String> fromName(CustomProperties properties) {

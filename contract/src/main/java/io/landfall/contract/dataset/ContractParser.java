@@ -1,6 +1,7 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.sender.Senders;
 import io.landfall.contract.source.TopicSource;
 import java.util.HashMap;
@@ -23,7 +24,7 @@ final class ContractParser {
     private static final Set<String> PROPERTIES = Stream.of(
                     Set.of(FORMAT, SHEET, ROWS, CSV, PREPROCESS, REPORT, ContractSqlParser.READS),
                     Set.of(ReadingRulesParser.READING, ReadingRulesParser.OPEN, ReadingRulesParser.UNPIVOT),
-                    Set.of(SendersParser.SENDERS, OverviewColumns.PROPERTY),
+                    Set.of(SendersParser.SENDERS, OverviewColumns.PROPERTY, SeriesRules.PROPERTY),
                     ArrivalRulesParser.PROPERTIES,
                     Set.of(ReadingRulesParser.IGNORED_COLUMNS, ReadingRulesParser.INBOX_NAMES),
                     FileRulesParser.PROPERTIES)
@@ -58,8 +59,15 @@ final class ContractParser {
         ArrivalRules arrival = ArrivalRulesParser.read(document, problems, properties, format, companions);
         ReadingRulesParser reading = new ReadingRulesParser(
                 document, problems, properties, arrival.source().isPresent());
+        SeriesParser series = new SeriesParser(document, problems, properties);
         List<Column> columns = ColumnsParser.read(
-                document, problems, format, csv.header().present(), companions.parameters(), reading);
+                document,
+                problems,
+                format,
+                csv.header().present(),
+                companions.parameters(),
+                reading,
+                series.dateColumn());
         reading.unpivot(properties.value(ReadingRulesParser.UNPIVOT), columns, format);
         FileRules fileRules = FileRulesParser.read(document, problems, properties);
         Set<String> names = columnNames(document);
@@ -87,7 +95,9 @@ final class ContractParser {
                 document, problems, properties.value(SendersParser.SENDERS), columns, reading.fromSender());
         OverviewColumns overview = new OverviewParser(
                         document, problems, properties.value(OverviewColumns.PROPERTY), columns)
-                .read(arrival.publish().month(), report);
+                .read(arrival.publish().month().or(() -> series.defaultTime(columns)), report);
+        Optional<SeriesRules> relation =
+                series.read(columns, fileRules, overview.time(), reading.rules().mode());
         if (!problems.none()) {
             throw new InvalidContractException(problems.inOrder());
         }
@@ -107,7 +117,8 @@ final class ContractParser {
                 report,
                 reading.rules(),
                 senders,
-                overview);
+                overview,
+                relation);
     }
 
     /** The sheet to read. Digits are a sheet number, so a sheet name can't consist of digits only. */

@@ -60,7 +60,7 @@ final class SendersParser {
         String name = document.text(namePlace).orElseThrow().strip();
         JsonPointer folderPlace = place.appendProperty("folder");
         Optional<String> declared = document.text(folderPlace);
-        String folder = declared.orElse(name.replaceAll("[/\\\\:*?\"<>|]|^[.~]|\\.$", "_"));
+        String folder = declared.orElse(Sender.folderOf(name));
         if (!FOLDER.matcher(folder).matches()) {
             problems.value(
                     declared.isPresent() ? folderPlace : namePlace,
@@ -72,12 +72,30 @@ final class SendersParser {
         JsonPointer files = place.appendProperty("files");
         List<String> globs = FilePatternsParser.globs(document, problems, files);
         globs.forEach(glob -> checkUnique(files, "pattern", glob));
-        return new Sender(
+        Sender sender = new Sender(
                 name,
                 folder,
                 globs,
                 mark(place),
-                document.at(place).path("expected").asBoolean(true));
+                document.at(place).path("expected").asBoolean(true),
+                document.text(place.appendProperty("id")).orElse(name).strip(),
+                document.at(place)
+                        .path("formerNames")
+                        .valueStream()
+                        .map(former -> former.asText().strip())
+                        .toList());
+        checkFormer(place, "name", name, sender.allNames());
+        checkFormer(place, "folder", folder, sender.folders());
+        return sender;
+    }
+
+    private void checkFormer(JsonPointer place, String kind, String present, List<String> all) {
+        Set<String> own = new HashSet<>(Set.of(Sender.comparable(present)));
+        for (String text : all) {
+            if (own.add(Sender.comparable(text))) {
+                checkUnique(place, kind, text);
+            }
+        }
     }
 
     private Optional<Sender.Mark> mark(JsonPointer place) {

@@ -5,6 +5,7 @@ import io.landfall.contract.text.NameSpellings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An office, partner or instrument that sends files of a dataset.
@@ -14,12 +15,52 @@ import java.util.Optional;
  * @param files globs for the names of their other files; case is ignored
  * @param mark how their rows are recognised
  * @param expected whether they owe a file for each period
+ * @param id their first name, which a rename keeps
+ * @param formerNames the names that they had between the first and this one
  */
-public record Sender(String name, String folder, List<String> files, Optional<Mark> mark, boolean expected) {
-
-    /** Copies the list. */
+public record Sender(
+        String name,
+        String folder,
+        List<String> files,
+        Optional<Mark> mark,
+        boolean expected,
+        String id,
+        List<String> formerNames) {
+    /** Copies the lists. */
     public Sender {
         files = List.copyOf(files);
+        formerNames = List.copyOf(formerNames);
+    }
+
+    /** One who was never renamed. */
+    public Sender(String name, String folder, List<String> files, Optional<Mark> mark, boolean expected) {
+        this(name, folder, files, mark, expected, name, List.of());
+    }
+
+    /** Each name that ledger entries, answers and links may have for them, the oldest first. */
+    public List<String> allNames() {
+        return Stream.of(List.of(id), formerNames, List.of(name))
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+    }
+
+    /** Their folder and, after a rename, the folder of each of their names. */
+    public List<String> folders() {
+        return id.equals(name) && formerNames.isEmpty()
+                ? List.of(folder)
+                : Stream.concat(Stream.of(folder), allNames().stream().map(Sender::folderOf))
+                        .distinct()
+                        .toList();
+    }
+
+    /** The folder of a sender who declares none. */
+    public static String folderOf(String name) {
+        return name.replaceAll("[/\\\\:*?\"<>|]|^[.~]|\\.$", "_");
+    }
+
+    boolean isCalled(String other) {
+        return name.equals(other) || id.equals(other) || formerNames.contains(other);
     }
 
     /** The value, or the beginning of the values, that the rows of a sender have in a column. Case is ignored. */

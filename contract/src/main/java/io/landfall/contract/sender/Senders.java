@@ -45,9 +45,19 @@ public record Senders(List<Sender> all, List<String> columns) {
         return all.stream().filter(Sender::expected).map(Sender::name).toList();
     }
 
-    /** The sender with a name. */
+    /** The sender who has or had a name. */
     public Optional<Sender> named(String name) {
-        return all.stream().filter(sender -> sender.name().equals(name)).findFirst();
+        return all.stream().filter(sender -> sender.isCalled(name)).findFirst();
+    }
+
+    /** The id for a present or former name; the name itself if its sender has left the contract. */
+    public String idOf(String name) {
+        return named(name).map(Sender::id).orElse(name);
+    }
+
+    /** Today's name for an id or a former name; the same text if its sender has left the contract. */
+    public String nameOf(String id) {
+        return named(id).map(Sender::name).orElse(id);
     }
 
     /** Why a name can't be used. */
@@ -86,7 +96,8 @@ public record Senders(List<Sender> all, List<String> columns) {
         }
         String folder = Sender.comparable(path.substring(0, path.indexOf('/')));
         return all.stream()
-                .filter(sender -> Sender.comparable(sender.folder()).equals(folder))
+                .filter(sender ->
+                        sender.folders().stream().map(Sender::comparable).anyMatch(folder::equals))
                 .findFirst();
     }
 

@@ -152,6 +152,11 @@ public final class Vocabulary {
                                 is(Meaning.UNIT, part) || !currency(part).isEmpty());
     }
 
+    /** The names of the months and their abbreviations, in lower case. */
+    public static List<String> monthNames() {
+        return MONTHS.keySet().stream().sorted().toList();
+    }
+
     /** The number of a month from 1, or 0. */
     public static int month(String name) {
         return MONTHS.getOrDefault(lower(name), 0);

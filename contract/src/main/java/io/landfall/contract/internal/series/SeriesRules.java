@@ -12,6 +12,9 @@ import java.util.Optional;
  */
 public record SeriesRules(
         Kind kind, boolean complete, KeyScope keyScope, DateSource date, Optional<String> dateColumn) {
+    /** Its name in contracts. */
+    public static final String PROPERTY = "landfall.series";
+
     /** The kinds of series. */
     public enum Kind {
         ADDITIONS,

@@ -1,0 +1,201 @@
+package io.landfall.engine.date;
+
+import io.landfall.contract.reading.Spelling.DateOrder;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.WrittenDate;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.YearMonth;
+import java.time.temporal.IsoFields;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the dates in a name or title, in the usual English and Russian spellings. */
+final class DateSpellings {
+    private static final int FIRST_SHORT_YEAR = 1970;
+    private static final String YEAR = "(?<y>(?:19|20)\\d\\d)";
+    private static final String GAP = "[-._/, ]{0,3}";
+    private static final String NUMBER = "(?<m>\\d\\d?)";
+    private static final String MONTH = "(?<!\\p{L})(?<m>" + String.join("|", Vocabulary.monthNames()) + ")(?!\\p{L})";
+    private static final String ORDINAL = "(?:[»\"]|st|nd|rd|th|-?го|-?[йе])?";
+    private static final String DAY = "(?<d>\\d\\d?)" + ORDINAL;
+    private static final String PART = "(?<m>[1-4]|(?<!\\p{L})(?:iv|i{1,3}))" + ORDINAL + GAP;
+    private static final List<String> ROMAN = List.of("i", "ii", "iii", "iv");
+    private static final Pattern TIME = Pattern.compile(
+            "(?: ?г(?:ода|\\.)?)?[-t_, ]{0,3}(?:в |at )?(?<h>[01]\\d|2[0-3]|\\d(?=:))"
+                    + "(?<s>[-:._]?)(?<m>[0-5]\\d)(?:\\k<s>(?<sec>[0-5]\\d))?(?![-._/]?\\d)(?: ?(?<half>[ap])m(?!\\p{L}))?");
+    private static final Pattern DIGITS_OR_MONTH = Pattern.compile("\\d+|" + MONTH);
+    private static final Pattern BARE_YEAR = Pattern.compile("(?<![№#])(?<![№#] )" + YEAR + "(?!\\d)");
+
+    /** Within a group the leftmost match wins. A later group only sees what the earlier ones leave. */
+    private static final List<List<Form>> FORMS = List.of(
+            List.of(
+                    day(YEAR + "(?<s>[-._/ ])" + NUMBER + "(?:\\k<s>|/)(?<d>\\d\\d?)(?!\\d|(?!\\k<s>)\\.\\d\\d\\.)"),
+                    numbers("(?<a>\\d\\d?)(?<s>[-._/ ])(?<b>\\d\\d?)\\k<s>" + YEAR + "(?!\\d)"),
+                    day(YEAR + "(?<m>0[1-9]|1[0-2])(?<d>[0-3]\\d)(?=(?:\\d{4}|\\d{6})?(?!\\d))"),
+                    numbers("(?<a>[0-3]\\d)(?<s>)(?<b>[0-3]\\d)" + YEAR + "(?!\\d)")),
+            List.of(
+                    day("(?<![№#])(?<![№#] )(?<!\\p{L})" + DAY + GAP + "(?:of )?" + MONTH + GAP + YEAR + "(?!\\d)"),
+                    day(MONTH + GAP + "(?:\\d\\d? ?[-–] ?)?" + DAY + "[-._, ]{1,2}" + YEAR + "(?!\\d)"),
+                    day(YEAR + GAP + MONTH + GAP + DAY + "(?!\\d)"),
+                    day(YEAR + "/" + DAY + GAP + MONTH),
+                    day(DAY + "(?<s>-?)" + MONTH + "\\k<s>(?<y>\\d\\d)(?!\\d)"),
+                    numbers("(?<!v)(?<a>\\d\\d|\\d(?=/))(?<s>[-._/])(?<b>\\d\\d|\\d(?=/))\\k<s>(?<y>\\d\\d)(?!\\d)"),
+                    new Form(YEAR + GAP + "w(?<m>0[1-9]|[1-4]\\d|5[0-3])(?!\\d)", DateSpellings::week)),
+            Stream.of(
+                            periods(MONTH, 1),
+                            periods("(?<!\\p{L})(?:q|quarter |квартал )(?<m>[1-4])(?!\\d)", 3),
+                            periods(PART + "(?:q|quarter(?: of)?|кв|квартала?)(?!\\p{L})", 3),
+                            periods("(?<!\\p{L})h(?<m>[12])(?!\\d)", 6),
+                            periods(PART + "полугоди[ея]", 6),
+                            periods(NUMBER + GAP + "(?:months|мес|месяца|месяцев)(?!\\p{L})", 1))
+                    .flatMap(List::stream)
+                    .toList(),
+            List.of(period(YEAR + "[-._/]?(?<m>0[1-9]|1[0-2]|(?<=/)[1-9])(?!\\d|\\.\\d{4})", 1)),
+            List.of(period("(?<m>0[1-9]|1[0-2])[-._/]" + YEAR + "(?!\\d)", 1)));
+
+    private record Form(Pattern pattern, Function<Matcher, DateInText> meaning) {
+        Form(String expression, Function<Matcher, DateInText> meaning) {
+            this(Pattern.compile("(?<!\\d)" + expression), meaning);
+        }
+    }
+
+    private DateSpellings() {}
+
+    /** The dates of a text in lower case, from left to right. */
+    static List<DateInText> in(String text) {
+        StringBuilder rest = new StringBuilder(text);
+        List<DateInText> found = new ArrayList<>();
+        for (List<Form> group : FORMS) {
+            for (Optional<DateInText> next = leftmost(group, rest); next.isPresent(); next = leftmost(group, rest)) {
+                DateInText date = withTime(next.get(), text);
+                found.add(date);
+                rest.replace(date.start(), date.end(), "|".repeat(date.end() - date.start()));
+            }
+        }
+        // Beside other numbers or a month, a year is part of a spelling that is not known here.
+        Matcher year = BARE_YEAR.matcher(text);
+        if (found.isEmpty()
+                && year.find()
+                && shape(text).equals(year.replaceFirst("0"))
+                && year.reset().find()) {
+            found.add(endOf(year, 12, 12));
+        }
+        found.sort(Comparator.comparingInt(DateInText::start));
+        return found;
+    }
+
+    /** What stays of a text from one date to the next. */
+    static String shape(String text) {
+        return DIGITS_OR_MONTH.matcher(text).replaceAll("0");
+    }
+
+    private static Optional<DateInText> leftmost(List<Form> forms, CharSequence text) {
+        List<DateInText> found = new ArrayList<>();
+        for (Form form : forms) {
+            Matcher match = form.pattern().matcher(text);
+            if (match.find()) {
+                found.add(form.meaning().apply(match));
+            }
+        }
+        return found.stream().min(Comparator.comparingInt(DateInText::start));
+    }
+
+    private static DateInText withTime(DateInText day, String text) {
+        Matcher time = TIME.matcher(text).region(day.end(), text.length());
+        if (day.months() > 0 || !time.lookingAt()) {
+            return day;
+        }
+        if (text.substring(day.start(), time.end()).matches("\\d\\d(\\D)\\d\\d\\1\\d\\d\\D+\\d\\d\\1\\d\\d\\1\\d\\d")) {
+            return day; // a range with short years
+        }
+        int hour = Integer.parseInt(time.group("h"));
+        LocalTime clock = LocalTime.of(
+                time.group("half") == null
+                        ? hour
+                        : hour % 12 + (time.group("half").equals("p") ? 12 : 0),
+                Integer.parseInt(time.group("m")),
+                time.group("sec") == null ? 0 : Integer.parseInt(time.group("sec")));
+        Map<DateOrder, LocalDateTime> meanings = new TreeMap<>(day.meanings());
+        meanings.replaceAll((order, date) -> date.with(clock));
+        return new DateInText(day.start(), time.end(), meanings, 0);
+    }
+
+    private static Form day(String expression) {
+        return new Form(
+                expression,
+                match -> days(
+                        match,
+                        List.of(match.group("y"), String.valueOf(number(match)), match.group("d")),
+                        DateOrder.YMD));
+    }
+
+    /** With dots the day comes first, if it can. */
+    private static Form numbers(String expression) {
+        return new Form(expression, match -> {
+            DateInText date =
+                    days(match, List.of(match.group("a"), match.group("b"), match.group("y")), DateOrder.values());
+            return match.group("s").equals(".") && date.meanings().containsKey(DateOrder.DMY)
+                    ? date.in(DateOrder.DMY)
+                    : date;
+        });
+    }
+
+    private static DateInText days(Matcher match, List<String> parts, DateOrder... orders) {
+        Map<DateOrder, LocalDateTime> meanings = new TreeMap<>();
+        for (DateOrder order : orders) {
+            new WrittenDate(parts, Optional.empty(), "", 0)
+                    .day(order, FIRST_SHORT_YEAR)
+                    .ifPresent(day -> meanings.put(order, day.atStartOfDay()));
+        }
+        return new DateInText(match.start(), match.end(), meanings, 0);
+    }
+
+    private static DateInText week(Matcher match) {
+        LocalDate sunday = LocalDate.of(Integer.parseInt(match.group("y")), 1, 4)
+                .with(IsoFields.WEEK_OF_WEEK_BASED_YEAR, number(match))
+                .with(DayOfWeek.SUNDAY);
+        return new DateInText(match.start(), match.end(), Map.of(DateOrder.YMD, sunday.atStartOfDay()), 0);
+    }
+
+    /** The year may stand behind or in front; in front also of a range, as in "2026 jan-mar". */
+    private static List<Form> periods(String part, int months) {
+        String first = "(?:" + part.replace("?<m>", "?:") + " ?[-–] ?)?";
+        return List.of(period(part + GAP + YEAR + "(?!\\d)", months), period(YEAR + GAP + first + part, months));
+    }
+
+    private static Form period(String expression, int months) {
+        return new Form(expression, match -> endOf(match, number(match) * months, months));
+    }
+
+    private static DateInText endOf(Matcher match, int month, int months) {
+        return new DateInText(
+                match.start(),
+                match.end(),
+                month < 1 || month > 12
+                        ? Map.of()
+                        : Map.of(
+                                DateOrder.YMD,
+                                YearMonth.of(Integer.parseInt(match.group("y")), month)
+                                        .atEndOfMonth()
+                                        .atStartOfDay()),
+                months);
+    }
+
+    private static int number(Matcher match) {
+        String text = match.group("m");
+        return Character.isDigit(text.charAt(0))
+                ? Integer.parseInt(text)
+                : Math.max(ROMAN.indexOf(text) + 1, Vocabulary.month(text));
+    }
+}

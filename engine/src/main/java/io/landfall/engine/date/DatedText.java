@@ -1,0 +1,137 @@
+package io.landfall.engine.date;
+
+import io.landfall.contract.internal.series.SeriesRules.DateSource;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.contract.reading.Spelling.DateOrder;
+import io.landfall.contract.text.NameSpellings;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.format.source.UnreadableFileException;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** A name or title that should give one date. Of a range it gives the end. */
+final class DatedText {
+    private static final int MAX_LENGTH = 4_000;
+    private static final int MAX_CHOICES = 3;
+    private static final Pattern RANGE =
+            Pattern.compile("(?: ?г(?:ода|\\.)?)?[ _]*(?:[-–—_]+|\\.\\.|-?to-?|through|until|по|до)[ _«\"]*");
+
+    private final DateSource source;
+    private final String written;
+    private final String text;
+    private final List<DateInText> found;
+
+    DatedText(DateSource source, String written) {
+        this.source = source;
+        this.written = written;
+        this.text = NameSpellings.composed(written.substring(0, Math.min(MAX_LENGTH, written.length())))
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("\\h", " ");
+        this.found = DateSpellings.in(text);
+    }
+
+    /** The folders or the name of a path. A name may end a date that its folders begin, as in {@code 2026/03/16.csv}. */
+    static DatedText ofPath(DateSource source, String path) {
+        int slash = path.lastIndexOf('/');
+        if (source == DateSource.FOLDER) {
+            return new DatedText(source, path.substring(0, Math.max(0, slash)));
+        }
+        DatedText name = new DatedText(source, path.substring(slash + 1));
+        if (name.hasDate() || slash < 0) {
+            return name;
+        }
+        DatedText whole = new DatedText(source, path);
+        return whole.found.stream().anyMatch(date -> date.end() > whole.text.lastIndexOf('/')) ? whole : name;
+    }
+
+    boolean hasDate() {
+        return !found.isEmpty()
+                && found.stream().noneMatch(date -> date.meanings().isEmpty());
+    }
+
+    /** Its date, or an exception with the question or the refusal. */
+    LocalDateTime date(Decisions decisions) throws UnreadableFileException {
+        if (!hasDate()) {
+            throw new UnreadableFileException(
+                    FileDates.REASON, Message.of("date.missing").with("place", place()));
+        }
+        List<DateInText> dates = new ArrayList<>();
+        for (DateInText date : found) {
+            dates.add(date.isAmbiguous() ? date.in(order(date, decisions)) : date);
+        }
+        List<LocalDateTime> candidates = IntStream.range(0, dates.size())
+                .filter(i -> i + 1 == dates.size() || !isRange(dates.get(i), dates.get(i + 1)))
+                .mapToObj(dates::get)
+                .filter(date -> dates.stream().noneMatch(date::contains))
+                .map(DateInText::value)
+                .distinct()
+                .toList();
+        return candidates.size() == 1 ? candidates.get(0) : choose(candidates, decisions);
+    }
+
+    private boolean isRange(DateInText from, DateInText to) {
+        return from.months() == to.months()
+                && !from.value().isAfter(to.value())
+                && from.end() <= to.start()
+                && RANGE.matcher(text.substring(from.end(), to.start())).matches();
+    }
+
+    private DateOrder order(DateInText date, Decisions decisions) throws UnreadableFileException {
+        List<Choice> choices = new ArrayList<>();
+        date.meanings()
+                .forEach((order, day) -> choices.add(new Choice(order.name().toLowerCase(Locale.ROOT), inWords(day))));
+        String spelling = text.substring(date.start(), date.end());
+        Message question = Message.of("date.order").with("date", spelling).with("place", place());
+        return DateOrder.valueOf(
+                decisions.decide(question(spelling, question, choices)).toUpperCase(Locale.ROOT));
+    }
+
+    /** The answer is a position, so that it can hold for later texts of the same shape. */
+    private LocalDateTime choose(List<LocalDateTime> dates, Decisions decisions) throws UnreadableFileException {
+        if (dates.size() > MAX_CHOICES) {
+            throw new UnreadableFileException(
+                    FileDates.REASON, Message.of("date.many").with("place", place()));
+        }
+        List<Choice> choices = IntStream.range(0, dates.size())
+                .mapToObj(i -> new Choice(String.valueOf(i + 1), inWords(dates.get(i))))
+                .toList();
+        Question question = question(
+                text + "?".repeat(dates.size()), Message.of("date.which").with("place", place()), choices);
+        return dates.get(Integer.parseInt(decisions.decide(question)) - 1);
+    }
+
+    private Question question(String about, Message words, List<Choice> choices) {
+        return new Question(
+                Question.Kind.DATE_ORDER,
+                "file-date",
+                Decisions.scope(List.of(source.name(), DateSpellings.shape(about))),
+                words,
+                choices);
+    }
+
+    static Message inWords(LocalDateTime date) {
+        return Message.of("date.value")
+                .with(
+                        "date",
+                        date.toLocalTime().equals(LocalTime.MIDNIGHT)
+                                ? date.toLocalDate().toString()
+                                : date.toString());
+    }
+
+    private Message place() {
+        String shown = Decisions.shown(written);
+        return switch (source) {
+            case TITLE -> Message.of("date.in-title");
+            case SHEET -> Message.of("date.in-sheet").with("name", shown);
+            case FOLDER -> Message.of("date.in-folder").with("name", shown + "/");
+            case FILE, ROWS, MODIFIED -> Message.of("date.in-file").with("name", shown);
+        };
+    }
+}
