@@ -78,6 +78,7 @@ final class Bot implements AutoCloseable {
                 parts.changes,
                 parts.webCommands,
                 parts.datasets,
+                parts.histories,
                 parts.fileNotifier,
                 parts.sendReceipts,
                 new MountNotifier(new Mounts(), parts.mails, parts.chats, parts.messages),
@@ -183,6 +184,7 @@ final class Bot implements AutoCloseable {
         workers.add(BackgroundWorker.start("totals", parts.totals.signal(), parts.totals::refresh));
         workers.add(BackgroundWorker.start("file-totals", parts.fileTotals.signal(), parts.fileTotals::refresh));
         workers.add(BackgroundWorker.start("mail", parts.mails.signal(), parts.mails::sendNext));
+        workers.add(BackgroundWorker.start("histories", parts.histories.signal(), parts.histories::follow));
         work("receipts", parts.sendReceipts::sendDue);
         work("reminders", parts.reminders::sendDue);
         work("digests", parts.digests::showChanged);

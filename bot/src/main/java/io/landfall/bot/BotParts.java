@@ -5,6 +5,7 @@ import io.landfall.bot.control.PausedDatasets;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.dataset.Histories;
 import io.landfall.bot.event.LastSeen;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.file.chat.Digests;
@@ -70,6 +71,7 @@ final class BotParts {
     final PageChanges changes;
     final WebCommands webCommands;
     final WebHdfsFiles hdfs;
+    final Histories histories;
     final FileNotifier fileNotifier;
     final WatchDatasets watchDatasets;
     final KeptTotals totals;
@@ -90,6 +92,7 @@ final class BotParts {
         this.datasets = new Datasets(database);
         this.deliveries = new ReportDeliveries(messages, events, datasets, clock);
         this.hdfs = WebHdfsFiles.at(settings.webHdfs(), settings.hdfs());
+        this.histories = new Histories(hdfs, datasets);
         this.mails = new Mails(
                 database,
                 settings.mail(),

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Answers what the pages ask of HDFS, from memory. The tests of the whole system ask a real one. */
 final class NameNodeStub implements AutoCloseable {
     private static final String ROOT = "/webhdfs/v1/landfall/";
 
-    private final Map<String, byte[]> files = new TreeMap<>();
+    private final Map<String, byte[]> files = new ConcurrentSkipListMap<>();
     private final HttpServer server;
 
     NameNodeStub() throws IOException {
