@@ -1,5 +1,6 @@
 package io.landfall.contract.answer;
 
+import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.reading.Question;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,9 @@ public final class Choices {
 
     /** Whether a choice can hold for later files. No file is refused before someone has seen it. */
     public static boolean canLast(Question question, Question.Choice choice) {
-        return question.kind().canLast() && !choice.value().equals(Question.REFUSE);
+        boolean isDoubt = question.kind() == Question.Kind.REPLACES
+                && Doubt.versionOf(question.id()).isPresent();
+        return (isDoubt || question.kind().canLast()) && !choice.value().equals(Question.REFUSE);
     }
 
     /** The question as it fits into an event. */

@@ -1,5 +1,6 @@
 package io.landfall.contract.answer;
 
+import io.landfall.contract.internal.answer.LastingDoubts;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
@@ -34,7 +35,7 @@ public record LastingAnswers(List<Lasting> answers) {
      * @param choice the value of the choice
      * @param label question and choice for people
      * @param alias what it added to the contract; such an answer holds through the contract, for all folders
-     * @param sender whose files it holds for, in any folder
+     * @param sender the id of the sender whose files it holds for, in any folder
      */
     public record Lasting(
             String question,
@@ -104,6 +105,7 @@ public record LastingAnswers(List<Lasting> answers) {
         return answers.stream()
                 .filter(answer -> answer.alias().isEmpty()
                         && !answer.addsPattern()
+                        && !LastingDoubts.isDoubt(answer.question())
                         && (answer.sender().isPresent() || answer.folder().equals(folderOf(name))))
                 .collect(Collectors.toMap(Lasting::key, Lasting::choice));
     }

@@ -170,12 +170,21 @@ public enum Verb {
             PAGE,
             CONFIRMED),
     REPLACE(JOB, SENDER, Message.of("verb.replace"), List.of(DATASET, FILE_ID, OTHER), List.of(), TERMINAL, PAGE),
+    UNDO(JOB, SENDER, Message.of("verb.undo"), List.of(DATASET, Argument.CHANGE), List.of(REASON), TERMINAL, PAGE),
+    REINSTATE(
+            JOB,
+            SENDER,
+            Message.of("verb.reinstate"),
+            List.of(DATASET, FILE_ID, GENERATION),
+            List.of(REASON),
+            TERMINAL,
+            PAGE),
     REJECTS(
             JOB,
             VIEWER,
             Message.of("verb.rejects"),
             List.of(DATASET, FILE_ID),
-            List.of(WORKBOOK, LANGUAGE, COLUMN, RULE, VALUE, SKIP),
+            List.of(WORKBOOK, LANGUAGE, COLUMN, RULE, VALUE, SKIP, GENERATION),
             UNRECORDED),
     SUBSTITUTE(
             JOB,
@@ -193,7 +202,7 @@ public enum Verb {
             List.of(DATASET, FILE_ID, REASON),
             List.of(LINES, SHEET, ROW, COLUMN, RULE, VALUE, GENERATION),
             TERMINAL),
-    SAMPLE(JOB, VIEWER, Message.of("verb.sample"), List.of(DATASET, FILE_ID), List.of(), UNRECORDED),
+    SAMPLE(JOB, VIEWER, Message.of("verb.sample"), List.of(DATASET, FILE_ID), List.of(GENERATION), UNRECORDED),
     LAND(JOB, ADMIN, Message.of("verb.land"), List.of(DATASET, LIST), List.of(), UNRECORDED),
     JANITOR(JOB, ADMIN, Message.of("verb.janitor"), List.of(), List.of(DRY_RUN, OLDER), TERMINAL),
     REPORT(

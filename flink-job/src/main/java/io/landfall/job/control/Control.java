@@ -111,6 +111,7 @@ final class Control {
                     case PAUSE -> new PauseDataset(contracts, hdfs, clock);
                     case RESUME -> new ResumeDataset(hdfs);
                     case REPLACE -> new ReplaceFile(contracts, hdfs);
+                    case UNDO, REINSTATE -> order -> Answer.refused(Message.of("command.not-in-force"));
                     case FAIL -> new FailFile(contracts, hdfs, clock);
                     case CHECK -> new CheckContract(hdfs);
                     case TRY -> new TryContract(contracts, hdfs, settings.inbox(), clock);

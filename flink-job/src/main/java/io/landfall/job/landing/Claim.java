@@ -39,6 +39,9 @@ public record Claim(
      * @param corrections corrected rows
      * @param answers what people answered for this file, by the ids of the questions
      * @param keepsLayout whether the file is read by the layout of that generation
+     * @param version the id of the version that gets the new rows; empty if there is none, or if it is not known
+     * @param path the file id of that generation, if the file had another name then
+     * @param by who gave the command; empty for Landfall itself
      */
     public record Reprocess(
             String command,
@@ -48,11 +51,35 @@ public record Claim(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
             Map<String, String> answers,
 
-            boolean keepsLayout) {
+            boolean keepsLayout,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String version,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String path,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String by) {
 
         /** Copies the map. */
         public Reprocess {
             answers = Map.copyOf(answers);
+        }
+
+        /** Of an earlier generation of the same path. */
+        public Reprocess(
+                String command,
+                int generation,
+                Optional<KeptCompanion> corrections,
+                Map<String, String> answers,
+                boolean keepsLayout) {
+            this(command, generation, corrections, answers, keepsLayout, "", "", "");
+        }
+
+        /** The generation whose raw copy the claimed one reads. */
+        public FileRef source(FileRef claimed) {
+            return new FileRef(claimed.dataset(), path.isEmpty() ? claimed.fileId() : path, generation, claimed.name());
         }
     }
 
@@ -71,7 +98,7 @@ public record Claim(
         return answersFor(file, Optional.empty());
     }
 
-    /** The same once its sender is known. */
+    /** The same once the id of its sender is known. */
     public Map<String, String> answersFor(ClaimedFile file, Optional<String> sender) {
         Map<String, String> all = new HashMap<>(LastingAnswers.forSender(file.lastingAnswers(), sender));
         all.putAll(ownAnswers());

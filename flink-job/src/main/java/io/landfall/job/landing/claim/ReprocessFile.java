@@ -1,5 +1,6 @@
 package io.landfall.job.landing.claim;
 
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -8,6 +9,7 @@ import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.Claim;
@@ -20,9 +22,11 @@ import io.landfall.job.landing.history.Reservations;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -49,16 +53,33 @@ public final class ReprocessFile {
      * @param answers what people answered for this file
      * @param lasting the lasting answers of its folder
      * @param keepsLayout whether it is read by its earlier layout
+     * @param by who asked for it; empty for Landfall itself
      */
     public record Terms(
             String contract,
             Optional<KeptCompanion> corrections,
             Map<String, String> answers,
             Map<String, String> lasting,
-            boolean keepsLayout) {
+            boolean keepsLayout,
+            String by) {
+
+        /** For Landfall itself. */
+        public Terms(
+                String contract,
+                Optional<KeptCompanion> corrections,
+                Map<String, String> answers,
+                Map<String, String> lasting,
+                boolean keepsLayout) {
+            this(contract, corrections, answers, lasting, keepsLayout, "");
+        }
+
+        /** The same for a person. */
+        public Terms askedBy(String person) {
+            return new Terms(contract, corrections, answers, lasting, keepsLayout, person);
+        }
 
         /** Those of an entry, but for the corrections. */
-        static Terms of(LedgerEntry entry, Optional<KeptCompanion> corrections) {
+        public static Terms of(LedgerEntry entry, Optional<KeptCompanion> corrections) {
             return new Terms(entry.contractSha256(), corrections, entry.allAnswers(), Map.of(), true);
         }
     }
@@ -90,6 +111,24 @@ public final class ReprocessFile {
     public Claim claim(String dataset, String fileId, String commandId, Function<LedgerEntry, Terms> terms)
             throws IOException, NotPossibleException {
         return claim(dataset, fileId, commandId, this::source, terms);
+    }
+
+    /** Claims a generation at the path of a version that reads it again. One command may claim several versions of a path. */
+    public Claim claimVersion(Version version, String commandId, Function<LedgerEntry, Terms> terms)
+            throws IOException, NotPossibleException {
+        FileRef stored = version.stored().file();
+        Source kept = known -> history.entry(stored)
+                .filter(entry -> entry.raw().isPresent())
+                .orElseThrow(() ->
+                        new NotPossibleException(Message.of("reprocess.erased").with("file", version.name())));
+        Optional<Claim> before = commands.read(commandId, version.id(), Claim.class);
+        return before.isPresent()
+                ? before.get()
+                : commands.keep(
+                        commandId,
+                        version.id(),
+                        reserve(stored.dataset(), version.path(), version.id(), commandId, kept, terms),
+                        Claim.class);
     }
 
     /** Claims the generation after the newest one of a file, whatever became of that; see {@link #claim}. */
@@ -145,11 +184,16 @@ public final class ReprocessFile {
         Optional<Claim> before = commands.read(commandId, fileId, Claim.class);
         return before.isPresent()
                 ? before.get()
-                : commands.keep(commandId, fileId, reserve(dataset, fileId, commandId, source, terms), Claim.class);
+                : commands.keep(commandId, fileId, reserve(dataset, fileId, "", commandId, source, terms), Claim.class);
     }
 
     private Claim reserve(
-            String dataset, String fileId, String commandId, Source choice, Function<LedgerEntry, Terms> terms)
+            String dataset,
+            String fileId,
+            String version,
+            String commandId,
+            Source choice,
+            Function<LedgerEntry, Terms> terms)
             throws IOException, NotPossibleException {
         while (true) {
             FileHistory.OfFile known = history.of(dataset, fileId);
@@ -163,26 +207,22 @@ public final class ReprocessFile {
                                 : Message.of("reprocess.first-time").with("fileId", fileId));
             }
             String name = newest.get().file().name();
-            if (!known.open().isEmpty()) {
-                UnitRef open =
-                        UnitRef.of(new FileRef(dataset, fileId, known.open().get(0), name));
-                Optional<Claim> claim = LostFile.read(hdfs, Layout.claim(open), Claim.class);
-                if (claim.flatMap(Claim::reprocess)
-                        .filter(of -> of.command().equals(commandId))
-                        .isPresent()) {
-                    return claim.get();
+            List<Claim> own = ownClaims(newest.get().file(), known.open(), commandId);
+            for (Claim claim : own) {
+                if (claim.reprocess().orElseThrow().version().equals(version)) {
+                    return claim;
                 }
+            }
+            if (own.size() < known.open().size()) {
                 if (new Reservations(hdfs).releaseUnused(dataset, fileId)) {
                     continue;
                 }
                 throw new NotPossibleException(Message.of("reprocess.busy").with("file", name));
             }
             LedgerEntry source = choice.of(known);
-            Terms with = terms.apply(source);
-            Reprocess reprocess = new Reprocess(
-                    commandId, source.file().generation(), with.corrections(), with.answers(), with.keepsLayout());
+
             FileRef next = new FileRef(dataset, fileId, known.next(), name);
-            Claim claim = claim(next, source, with, reprocess);
+            Claim claim = claim(next, source, terms.apply(source), version, commandId);
             if (hdfs.writeNew(Layout.claim(claim.unit()), Json.bytes(claim))) {
                 if (history.entry(claim.files().get(0).file()).isEmpty()) {
                     return claim;
@@ -192,7 +232,32 @@ public final class ReprocessFile {
         }
     }
 
-    private static Claim claim(FileRef file, LedgerEntry source, Terms terms, Reprocess reprocess) {
+    private List<Claim> ownClaims(FileRef file, List<Integer> open, String commandId) throws IOException {
+        List<Claim> own = new ArrayList<>();
+        for (int generation : open) {
+            UnitRef unit = UnitRef.of(new FileRef(file.dataset(), file.fileId(), generation, file.name()));
+            LostFile.read(hdfs, Layout.claim(unit), Claim.class)
+                    .filter(claim -> claim.reprocess().map(Reprocess::command).equals(Optional.of(commandId)))
+                    .ifPresent(own::add);
+        }
+        return own;
+    }
+
+    private static Claim claim(FileRef file, LedgerEntry source, Terms terms, String version, String commandId) {
+        // The id of this question has the path in it, which a rename changes.
+        Map<String, String> answers = new TreeMap<>(terms.answers());
+        Optional.ofNullable(answers.remove(Unusual.questionId(source.file())))
+                .ifPresent(answer -> answers.putIfAbsent(Unusual.questionId(file), answer));
+        String path = source.file().fileId();
+        Reprocess reprocess = new Reprocess(
+                commandId,
+                source.file().generation(),
+                terms.corrections(),
+                answers,
+                terms.keepsLayout(),
+                version,
+                path.equals(file.fileId()) ? "" : path,
+                terms.by());
         ClaimedFile claimed = new ClaimedFile(
                 file,
                 source.bytes(),

@@ -1,7 +1,6 @@
 package io.landfall.job.landing.copy;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RawCopy;
@@ -263,12 +262,7 @@ public final class CopyFiles {
 
     /** The copy that an earlier generation left. */
     private RawCopies again(ClaimedFile file, Reprocess reprocess) throws IOException {
-        FileRef source = new FileRef(
-                file.file().dataset(),
-                file.file().fileId(),
-                reprocess.generation(),
-                file.file().name());
-        Optional<LedgerEntry> earlier = history.entry(source);
+        Optional<LedgerEntry> earlier = history.entry(reprocess.source(file.file()));
         Optional<RawCopy> raw = earlier.flatMap(LedgerEntry::raw);
         if (raw.isEmpty()) {
             return nothing(CopiedFile.refused(

@@ -355,8 +355,7 @@ public final class FileHistory {
         FileRef file = claim.files().get(0).file();
         return claim.reprocess().isEmpty()
                 ? Optional.empty()
-                : entry(new FileRef(
-                        file.dataset(), file.fileId(), claim.reprocess().get().generation(), file.name()));
+                : entry(claim.reprocess().get().source(file));
     }
 
     private boolean isKept(LedgerEntry entry) throws IOException {

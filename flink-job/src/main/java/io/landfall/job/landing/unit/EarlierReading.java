@@ -1,6 +1,7 @@
 package io.landfall.job.landing.unit;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.KeptCompanion;
@@ -71,7 +72,7 @@ final class EarlierReading {
             return file;
         }
         LandedFile now = file.landed(Optional.of(raw), Optional.empty());
-        LedgerEntry base = madeFor(now, kept);
+        LedgerEntry base = madeFor(claim.reprocess().orElseThrow().source(now.file()), kept);
         if (base.layout().equals(now.layout()) && base.contractSha256().equals(contract.sha256())) {
             return file;
         }
@@ -100,9 +101,8 @@ final class EarlierReading {
     }
 
     /** The generation by whose row numbers corrections are stored: the first that was read with them, or else the last sealed one. */
-    private LedgerEntry madeFor(LandedFile file, Optional<KeptCompanion> corrections) throws IOException {
-        List<LedgerEntry> closed =
-                history.of(file.file().dataset(), file.file().fileId()).closed();
+    private LedgerEntry madeFor(FileRef file, Optional<KeptCompanion> corrections) throws IOException {
+        List<LedgerEntry> closed = history.of(file.dataset(), file.fileId()).closed();
         return closed.stream()
                 .filter(entry -> entry.corrections().equals(corrections)
                         && entry.timings().containsKey(LedgerEntry.LANDED))
@@ -110,6 +110,6 @@ final class EarlierReading {
                 .or(() -> closed.stream()
                         .filter(entry -> entry.status() == Status.SEALED)
                         .reduce((older, newer) -> newer))
-                .orElseThrow(() -> hdfs.notFound(Layout.ledger(file.file().dataset())));
+                .orElseThrow(() -> hdfs.notFound(Layout.ledger(file.dataset())));
     }
 }
