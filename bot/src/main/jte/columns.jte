@@ -24,4 +24,8 @@
   @for(String rule : RuleWords.rules(contract, texts))<li>${rule}</li>@endfor
   @for(String setting : RuleWords.settings(values, texts))<li>${setting}</li>@endfor
 </ul>
-<p class="senders"><a class="button" href="/datasets/${contract.dataset()}/edit">${texts.get("editor.open")}</a></p>
+<p class="senders"><a class="button" href="/datasets/${contract.dataset()}/edit">${texts.get("editor.open")}</a>
+  @if(contract.series().isEmpty() && contract.arrival().source().isEmpty())
+    <a class="button" id="adopt-series" href="/datasets/${contract.dataset()}/edit?series=true">${texts.get("editor.series.adopt")}</a>
+  @endif
+</p>

@@ -30,16 +30,15 @@
     </div>
 
     <h2>${texts.get("editor.repeats")}</h2>
-    @for(Attribute list : List.of(Attribute.KEY, Attribute.DELIVERY))
-      <fieldset class="card" data-set="${list.word()}">
-        <legend><b>${form.label(list)}.</b> ${list == Attribute.KEY ? texts.get("editor.key") : texts.get("editor.delivery")}</legend>
-        <p class="switches">
-          @for(Column column : form.columns())
-            <label><input type="checkbox" value="${column.name()}" checked="${form.values().of(list).texts().contains(column.name())}"><bdi>${column.title()}</bdi></label>
-          @endfor
-        </p>
-      </fieldset>
-    @endfor
+    @template.editor.series(texts, form)
+    <fieldset class="card" data-set="key">
+      <legend><b>${form.label(Attribute.KEY)}.</b> ${texts.get("editor.key")}</legend>
+      <p class="switches">
+        @for(Column column : form.columns())
+          <label><input type="checkbox" value="${column.name()}" checked="${form.values().of(Attribute.KEY).texts().contains(column.name())}"><bdi>${column.title()}</bdi></label>
+        @endfor
+      </p>
+    </fieldset>
 
     <h2 id="totals">${texts.get("editor.totals")}</h2>
     <fieldset class="card" data-set="sums">
@@ -76,7 +75,6 @@
     <h2>${texts.get("files")}</h2>
     <div class="fields card">
       <label>${form.label(Attribute.UNUSUAL)}<select data-set="unusual">@template.editor.options(form.choices("", "warn", "hold", "ignore"), form.text("", Attribute.UNUSUAL))</select></label>
-      <label>${form.label(Attribute.SAME_KEY)}<select data-set="same-key">@template.editor.options(form.choices("editor.all-count", "last", "first", "reject"), form.text("", Attribute.SAME_KEY))</select></label>
       <label>${form.label(Attribute.MONTH)}<select data-set="month">@template.editor.options(form.columnsOf("date|timestamp"), form.text("", Attribute.MONTH))</select></label>
       @for(Attribute list : List.of(Attribute.IGNORED_COLUMNS, Attribute.INBOX_NAMES))
         <label>${form.label(list)}<textarea data-set="${list.word()}" placeholder="${texts.get("editor.lines")}">${form.lines("", list)}</textarea></label>

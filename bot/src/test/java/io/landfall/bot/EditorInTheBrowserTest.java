@@ -288,4 +288,32 @@ final class EditorInTheBrowserTest {
     private static void choose(String css, String value) {
         new Select(browser.await(css)).selectByValue(value);
     }
+
+    @Test
+    void givesAnOlderContractItsSeriesAndKeepsTheIdOfARenamedSender() throws Exception {
+        putIntoForce(
+                2,
+                editor(
+                        HARVEST
+                                + "customProperties: [{property: landfall.delivery, value: [day]}, {property: landfall.senders, value: [{name: Заря}]}]\n"));
+        open("ru", "/datasets/harvest");
+        click("#adopt-series");
+        assertThat(Edit.parse(answer("try").getOrDefault("changes", "")))
+                .containsExactly(Edit.of("", Attribute.SERIES, Map.of("kind", "cumulative")));
+        browser.await("#save");
+
+        choose("[data-member=kind]", "snapshots");
+        choose("[data-member=date]", "file");
+        click("[data-member=dateColumn]");
+        browser.await("[data-sender] [data-member=name]").sendKeys("-2");
+        assertThat(PageFit.problems(browser, "series")).isEmpty();
+        click("#check");
+        assertThat(Edit.parse(answer("try").getOrDefault("changes", "")))
+                .containsExactly(
+                        Edit.of(
+                                "",
+                                Attribute.SERIES,
+                                Map.of("kind", "snapshots", "date", "file", "dateColumn", "file_date")),
+                        Edit.of("", Attribute.SENDERS, List.of(Map.of("name", "Заря-2", "id", "Заря"))));
+    }
 }

@@ -2,6 +2,7 @@ package io.landfall.bot.contact;
 
 import io.landfall.bot.database.Transaction;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.sender.Sender;
 import io.landfall.contract.text.SecretCode;
 import io.landfall.contract.text.UntrustedText;
 import java.sql.ResultSet;
@@ -113,9 +114,23 @@ public final class Contacts {
                 contact.sender());
     }
 
-    /** Forgets the senders that a contract no longer names, so that a later one of the same name inherits nothing. */
+    /** Follows renamed senders, and forgets those that a contract no longer names, so that a later one of the same name inherits nothing. */
     public static void forgetOthers(Transaction transaction, DatasetContract contract) {
         for (String table : List.of("contact", "sender_link")) {
+            for (Sender sender : contract.senders().all()) {
+                for (String former : sender.allNames()) {
+                    if (!former.equals(sender.name())) {
+                        transaction.update(
+                                "update " + table
+                                        + " old set sender = ? where dataset = ? and sender = ? and not exists (select 1 from "
+                                        + table + " where dataset = old.dataset and sender = ?)",
+                                sender.name(),
+                                contract.dataset(),
+                                former,
+                                sender.name());
+                    }
+                }
+            }
             transaction.update(
                     "delete from " + table + " where dataset = ? and sender <> all(?)",
                     contract.dataset(),

@@ -7,9 +7,12 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.EditWords;
+import io.landfall.contract.message.Message;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -90,5 +93,16 @@ public final class EditorForm {
                 .filter(column -> text(column.name(), Attribute.TYPE).matches(types))
                 .forEach(column -> choices.put(column.name(), column.title()));
         return choices;
+    }
+
+    /** Constants by their words in contracts, with their names for people. */
+    public <E extends Enum<E>> Map<String, String> named(E[] constants, Function<E, Message> name) {
+        Map<String, String> choices = new LinkedHashMap<>();
+        Stream.of(constants).forEach(constant -> choices.put(word(constant), texts.said(name.apply(constant))));
+        return choices;
+    }
+
+    public static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
     }
 }

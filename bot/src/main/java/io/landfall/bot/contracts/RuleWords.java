@@ -9,6 +9,7 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.EditWords;
+import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.source.ApiSource;
 import io.landfall.contract.source.TopicSource;
 import java.math.BigDecimal;
@@ -38,6 +39,8 @@ public final class RuleWords {
         List<String> rules = new ArrayList<>();
         if (contract.senders().columns().contains(column.name())) {
             rules.add(texts.get("overview.from-sender"));
+        } else if (contract.series().flatMap(SeriesRules::dateColumn).equals(Optional.of(column.name()))) {
+            rules.add(texts.get("editor.series.from-date"));
         } else if (column.fromName().isPresent()) {
             rules.add(texts.get(contract.reading().fromSheet().contains(column.name()) ? "must.sheet" : "must.name"));
         }

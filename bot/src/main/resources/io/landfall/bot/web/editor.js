@@ -22,6 +22,7 @@
     return {
       ...before,
       name,
+      id: before.id ?? (name === before.name ? undefined : before.name),
       files: files ? patterns : undefined,
       column: column || undefined,
       startsWith: undefined,
@@ -31,17 +32,45 @@
     };
   }
 
+  const relation = field(form, "series");
+  const defaultScope = (kind) => (kind === "snapshots" ? "snapshot" : "dataset");
+
+  /** Without its defaults, and without what its kind can't have. */
+  function series() {
+    const { kind, complete, keyScope, date, dateColumn } = members(relation);
+    return kind && {
+      kind,
+      complete: (kind === "overlapping" && complete) || undefined,
+      keyScope: keyScope === defaultScope(kind) ? undefined : keyScope,
+      date: date === "modified" ? undefined : date,
+      dateColumn: dateColumn && date !== "rows" ? relation.dataset.dateColumn : undefined,
+    };
+  }
+
+  function showSeries() {
+    const { kind, date, keyScope } = members(relation);
+    if (keyScope === defaultScope(relation.dataset.shown ?? kind)) {
+      member(relation, "keyScope").value = defaultScope(kind);
+    }
+    relation.dataset.shown = kind;
+    const hasKey = all("[data-set=key] :checked").length > 0;
+    Object.entries({ date: kind, keyScope: kind && hasKey, complete: kind === "overlapping", dateColumn: kind && date !== "rows" })
+      .forEach(([name, isShown]) => { member(relation, name).parentElement.hidden = !isShown; });
+    all("[data-about]", relation).forEach((hint) => { hint.hidden = hint.dataset.about !== kind; });
+  }
+
   function valueOf(element) {
     switch (element.dataset.set) {
       case "senders":
         return all("[data-sender]", element).map(sender);
+      case "series":
+        return series();
       case "expected":
         return members(element).every && members(element);
       case "replacements":
         return all(":checked", element).map((box) => JSON.parse(box.value));
       case "sums":
       case "key":
-      case "delivery":
         return all(":checked", element).map((box) => box.value);
       default:
         if (element.matches("[data-numeric]")) {
@@ -93,6 +122,7 @@
     check.hidden = false;
     save.hidden = true;
     preview.hidden = true;
+    showSeries();
     for (const box of all("[data-set=sums] input")) {
       box.parentElement.hidden = form.querySelector(`[data-column="${box.value}"]`).dataset.kind !== "number";
     }
@@ -198,6 +228,12 @@
     narrow.open = true;
     field(narrow, "type").value = asked.get("type");
     showType(narrow);
+    form.requestSubmit();
+  }
+
+  if (asked.has("series") && !series()) {
+    member(relation, "kind").value = relation.dataset.proposed;
+    needsCheck();
     form.requestSubmit();
   }
 }

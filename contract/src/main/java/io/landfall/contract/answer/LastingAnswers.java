@@ -5,6 +5,8 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.sender.Sender;
+import io.landfall.contract.sender.Senders;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -112,10 +114,17 @@ public record LastingAnswers(List<Lasting> answers) {
 
     /** Of the choices of {@link #forFile}, those of the folder, overruled by those of a sender. */
     public static Map<String, String> forSender(Map<String, String> choices, Optional<String> sender) {
+        return forSender(choices, sender, Senders.NONE);
+    }
+
+    /** The same with the answers that the sender got under former names. */
+    public static Map<String, String> forSender(Map<String, String> choices, Optional<String> sender, Senders senders) {
         Map<String, String> holding = new HashMap<>(choices);
         holding.keySet().removeIf(key -> key.startsWith("\n"));
-        sender.map(LastingAnswers::prefix)
-                .ifPresent(prefix -> choices.forEach((key, choice) -> {
+        sender.stream()
+                .flatMap(name -> senders.named(name).map(Sender::allNames).orElse(List.of(name)).stream())
+                .map(LastingAnswers::prefix)
+                .forEach(prefix -> choices.forEach((key, choice) -> {
                     if (key.startsWith(prefix)) {
                         holding.put(key.substring(prefix.length()), choice);
                     }

@@ -47,7 +47,7 @@ final class SeriesParser {
         SeriesRules series = new SeriesRules(
                 kind(),
                 document.at(at("complete")).asBoolean(),
-                document.choice(at("keyScope"), kind() == Kind.SNAPSHOTS ? KeyScope.SNAPSHOT : KeyScope.DATASET),
+                document.choice(at("keyScope"), kind().defaultScope()),
                 document.choice(at("date"), DateSource.MODIFIED),
                 dateColumn());
         checkKind(series, !rules.keys().isEmpty(), time);
@@ -67,6 +67,12 @@ final class SeriesParser {
                     place,
                     "overlapping needs a key (columns with primaryKey: true), or {kind: overlapping, complete: true}"
                             + " if each file has all rows from its first date to its last");
+        }
+        if (series.kind() == Kind.CUMULATIVE && time.isPresent() && time.equals(series.dateColumn())) {
+            problems.value(
+                    at("dateColumn"),
+                    "can't date the rows of a cumulative series, since no file would cover another;"
+                            + " for running totals without dates of their own use kind: snapshots");
         }
         if (series.keyScope() == KeyScope.YEAR && time.isEmpty()) {
             problems.value(at("keyScope"), "'year' " + NEEDS_TIME);

@@ -32,7 +32,9 @@ public enum Attribute {
     SENDERS,
     EXPECTED,
     IGNORED_COLUMNS,
-    INBOX_NAMES;
+    INBOX_NAMES,
+    /** How files relate. It removes {@link #SAME_KEY} and {@link #DELIVERY}, and each of them removes it. */
+    SERIES;
 
     /** Its name in commands. */
     @JsonValue

@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.schedule.DeliveryRules;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -67,6 +68,7 @@ public final class Attributes {
                         .map(ColumnEdits::name)
                         .toList();
             case SAME_KEY -> editor.property(owner, DatasetEdits.PUBLISH).path("sameKey");
+            case SERIES -> editor.property(owner, SeriesRules.PROPERTY);
             case DELIVERY -> editor.property(owner, DatasetEdits.DELIVERY);
             case MONTH -> editor.property(owner, DatasetEdits.PUBLISH).path("month");
             case SUMS, CATEGORY -> editor.property(owner, DatasetEdits.OVERVIEW).path(attribute.word());

@@ -80,28 +80,6 @@ final class DatasetEdits {
         }
     }
 
-    /** A sender who stays keeps their place in the document, with its comments. */
-    void senders(Edit edit) {
-        if (!edit.to().isArray() && !edit.isUnset()) {
-            throw edit.wrongValue();
-        }
-        ArrayNode senders = root.arrayNode();
-        for (JsonNode given : edit.to()) {
-            String name = given.path("name").asText();
-            if (name.isBlank() || ContractEditor.find(senders, "name", name).isPresent()) {
-                throw new InvalidEditException(Message.of("edit.sender-name").with("name", name));
-            }
-            if (given.has("column") != (given.has("startsWith") || given.has("equalTo"))) {
-                throw new InvalidEditException(Message.of("edit.sender-mark").with("name", name));
-            }
-            ObjectNode sender = ContractEditor.find(editor.property(root, SENDERS), "name", name)
-                    .orElseGet(root::objectNode);
-            sender.removeAll().setAll((ObjectNode) given);
-            senders.add(sender);
-        }
-        editor.setProperty(root, SENDERS, senders);
-    }
-
     void expected(Edit edit) {
         if (edit.isUnset()) {
             ContractEditor.removeFrom(

@@ -117,6 +117,10 @@ public record Edit(@JsonSetter(nulls = Nulls.AS_EMPTY) String column, Attribute 
             return of("", set, name);
         }
         JsonNode value = to.deepCopy();
+        if (value instanceof ObjectNode series
+                && series.path("dateColumn").asText().equals(from)) {
+            series.put("dateColumn", name);
+        }
         value.findParents("column").stream()
                 .filter(sender -> sender.path("column").asText().equals(from))
                 .forEach(sender -> ((ObjectNode) sender).put("column", name));

@@ -1,6 +1,7 @@
 package io.landfall.contract.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.landfall.contract.internal.series.SeriesWords;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import java.util.List;
@@ -51,6 +52,7 @@ public final class EditWords {
             case REPLACEMENTS -> Message.of("edit.label.replacements");
             case KEY -> Message.of("edit.label.key");
             case SAME_KEY -> Message.of("edit.label.same-key");
+            case SERIES -> Message.of("series.label");
             case DELIVERY -> Message.of("edit.label.delivery");
             case MONTH -> Message.of("edit.label.month");
             case SUMS -> Message.of("edit.label.sums");
@@ -81,6 +83,7 @@ public final class EditWords {
             case KEY, DELIVERY, MONTH, SUMS, CATEGORY ->
                 Phrases.first(
                         edit.texts().stream().map(contract.contract()::titleOf).toList(), MAX_NAMED);
+            case SERIES -> contract.contract().series().map(SeriesWords::of).orElse(Message.NONE);
             case SENDERS -> Phrases.first(value.findValuesAsText("name"), MAX_NAMED);
             case EXPECTED ->
                 Message.of("edit.expected")

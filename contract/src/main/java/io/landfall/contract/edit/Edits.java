@@ -23,7 +23,10 @@ public final class Edits {
     public static void apply(List<Edit> edits, ContractEditor editor) {
         ColumnEdits columns = new ColumnEdits(editor);
         DatasetEdits dataset = new DatasetEdits(editor);
-        for (Edit edit : edits.stream().sorted(Comparator.comparing(Edit::set)).toList()) {
+        SeriesEdits series = new SeriesEdits(editor);
+        for (Edit edit : series.completed(edits).stream()
+                .sorted(Comparator.comparing(Edit::set))
+                .toList()) {
             switch (edit.set()) {
                 case HEADER -> columns.header(edit);
                 case TITLE ->
@@ -47,7 +50,8 @@ public final class Edits {
                 case SUMS, CATEGORY -> dataset.overview(edit);
                 case REPORT_LANGUAGE -> dataset.reportLanguage(edit.text());
                 case UNUSUAL -> editor.setProperty(editor.root(), DatasetEdits.UNUSUAL, edit.text());
-                case SENDERS -> dataset.senders(edit);
+                case SENDERS -> SenderEdits.apply(edit, editor);
+                case SERIES -> series.set(edit);
                 case EXPECTED -> dataset.expected(edit);
                 case IGNORED_COLUMNS -> editor.setProperty(editor.root(), DatasetEdits.IGNORED, edit.texts());
                 case INBOX_NAMES -> editor.setProperty(editor.root(), DatasetEdits.INBOX_NAMES, edit.texts());
@@ -55,6 +59,7 @@ public final class Edits {
         }
         columns.finish();
         dataset.finish(columns.dropped());
+        series.finish(columns.dropped());
         try {
             editor.contract();
         } catch (InvalidContractException e) {

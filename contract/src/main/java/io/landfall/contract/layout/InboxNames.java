@@ -53,4 +53,9 @@ public final class InboxNames {
     public static String wholeMarker(String name, long bytes) {
         return UPLOAD + FileRef.idOf("upload", bytes + " " + name) + ".whole";
     }
+
+    /** The empty file beside one in the inbox itself that shows that a person sent it for a new dataset. */
+    public static String newMarker(String name) {
+        return ".new-" + FileRef.idOf("upload", name);
+    }
 }

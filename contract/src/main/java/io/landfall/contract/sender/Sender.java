@@ -37,10 +37,11 @@ public record Sender(
         this(name, folder, files, mark, expected, name, List.of());
     }
 
-    /** Each name that ledger entries, answers and links may have for them, the oldest first. */
+    /** Each name that ledger entries, answers and links may have for them, today's last. */
     public List<String> allNames() {
-        return Stream.of(List.of(id), formerNames, List.of(name))
-                .flatMap(List::stream)
+        return Stream.concat(
+                        Stream.concat(Stream.of(id), formerNames.stream()).filter(other -> !other.equals(name)),
+                        Stream.of(name))
                 .distinct()
                 .toList();
     }

@@ -8,6 +8,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.InvalidEditException;
+import io.landfall.contract.internal.series.NewProperties;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
@@ -154,6 +155,9 @@ public final class ApplyContracts {
             DatasetContract old = editor.contract();
             edit.accept(editor);
             DatasetContract edited = editor.contract();
+            tooEarly(edited).ifPresent(why -> {
+                throw new InvalidEditException(why);
+            });
             if (!edited.sha256().equals(old.sha256())) {
                 editor.root().put("version", VersionNames.after(old, edited));
             }
@@ -242,6 +246,16 @@ public final class ApplyContracts {
             Document document = documents.get(i);
             String before = now.contracts().get(contract.dataset());
             if (!contract.sha256().equals(before)) {
+                Optional<Message> early = tooEarly(contract);
+                if (early.isPresent()) {
+                    incompatible.add(new ContractProblem(
+                            document.name(),
+                            0,
+                            0,
+                            "customProperties",
+                            early.get().english()));
+                    continue;
+                }
                 DatasetContract named = keep(contract, document);
                 changed.add(named);
                 changes.add(change(document.name(), before, named, incompatible));
@@ -256,6 +270,13 @@ public final class ApplyContracts {
         }
         check.require(changed, next);
         return Draft.of(now, next, changes);
+    }
+
+    private Optional<Message> tooEarly(DatasetContract contract) throws IOException {
+        List<String> properties = NewProperties.of(contract);
+        return properties.isEmpty() || NewProperties.areAllowed(files)
+                ? Optional.empty()
+                : Optional.of(Message.of("series.too-early").with("properties", properties));
     }
 
     /** Stores a contract's document, and returns the contract under the name of its version. */

@@ -14,6 +14,7 @@ import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.dataset.FileRules.EmptyFile;
 import io.landfall.contract.dataset.FileRules.UnexpectedColumns;
 import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.internal.series.SeriesRules;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +40,9 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
         if (old.sql().isPresent() != now.sql().isPresent()
                 || old.sql().filter(sql -> !sql.isSame(now.sql().get())).isPresent()) {
             differences.compatible.add("its SQL is another one");
+        }
+        if (!old.series().equals(now.series())) {
+            differences.compatible.add("its files relate in another way");
         }
         if (!old.senders().all().equals(now.senders().all())) {
             differences.compatible.add("it has other senders");
@@ -80,6 +84,9 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
                 column.source(),
                 column.position(),
                 column.fromName(),
+                contract.series()
+                        .filter(series -> series.dateColumn().equals(name))
+                        .map(SeriesRules::date),
                 reading.fromSheet().contains(column.name()),
                 contract.senders().columns().contains(column.name()),
                 reading.unpivot().map(ReadingRules.Unpivot::period).equals(name),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.layout.Layout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -256,5 +257,27 @@ class ApplyContractsTest {
         assertThat(contracts.apply(List.of(contract("rivers", "2.0.0", merged)), "anna"))
                 .isPresent();
         assertThat(contracts.apply(stale, "anna")).isPresent();
+    }
+
+    @Test
+    void refusesASeriesUntilAnUpgradeIsFinished() throws IOException {
+        Document older = contract("rivers", "1.0.0", COLUMNS);
+        List<Document> newer = List.of(new Document(
+                older.name(),
+                (new String(older.content(), StandardCharsets.UTF_8)
+                                + "customProperties: [{property: landfall.series, value: additions}]\n")
+                        .getBytes(StandardCharsets.UTF_8)));
+        files.put("ledger/rivers/a.jsonl", new byte[0]);
+        contracts.apply(List.of(older), "anna");
+
+        assertThatThrownBy(() -> contracts.apply(newer, "anna")).hasMessageContaining("Finish the upgrade");
+        assertThatThrownBy(() -> contracts.edit(
+                        "rivers", "anna", editor -> editor.setProperty(editor.root(), "landfall.series", "additions")))
+                .hasMessageContaining("Finish the upgrade");
+        files.put(HistoryLayout.IN_FORCE, new byte[0]);
+        assertThat(contracts.apply(newer, "anna").orElseThrow().changes())
+                .singleElement()
+                .asString()
+                .endsWith("its files relate in another way");
     }
 }

@@ -20,7 +20,12 @@ public record SeriesRules(
         ADDITIONS,
         OVERLAPPING,
         CUMULATIVE,
-        SNAPSHOTS
+        SNAPSHOTS;
+
+        /** The scope of a key, unless one is declared. */
+        public KeyScope defaultScope() {
+            return this == SNAPSHOTS ? KeyScope.SNAPSHOT : KeyScope.DATASET;
+        }
     }
 
     /** Within what a key is unique. */

@@ -1,0 +1,36 @@
+package io.landfall.contract.internal.series;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.total.Summaries;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.LedgerFiles;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The properties of contracts that release 1.1 can't read. They wait until no part can run that release any more. */
+public final class NewProperties {
+    private NewProperties() {}
+
+    /** Whether contracts may have them: after the upgrade, or on a root on which no job has run yet. */
+    public static boolean areAllowed(LedgerFiles files) throws IOException {
+        return History.isInForce(files)
+                || (files.names(Layout.LEDGER).isEmpty()
+                        && files.names("raw/" + Layout.PROBE).isEmpty());
+    }
+
+    /** Those that a contract has. */
+    public static List<String> of(DatasetContract contract) {
+        List<String> found = new ArrayList<>();
+        contract.series().ifPresent(series -> found.add(SeriesRules.PROPERTY));
+        if (contract.senders().all().stream()
+                .anyMatch(sender -> sender.allNames().size() > 1)) {
+            found.add("landfall.senders (id, formerNames)");
+        }
+        if (!contract.overview().summaries().equals(Summaries.NONE)) {
+            found.add("landfall.overview (last, means, per)");
+        }
+        return found;
+    }
+}
