@@ -2,8 +2,10 @@ package io.landfall.engine.unusual;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.message.Message;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
@@ -11,6 +13,7 @@ import java.util.stream.DoubleStream;
 /** Compares a file with earlier ones. Each check ends at the first sign that the file is usual, as nearly all are. */
 public final class Comparison {
     private static final int MAX_REMARKS = 10;
+    private static final List<String> OF_LENGTH = List.of("unusual.few-rows", "unusual.many-rows", "unusual.days");
 
     private Comparison() {}
 
@@ -38,6 +41,13 @@ public final class Comparison {
                         .ifPresent(reasons::add);
             }
         }
+        contract.series().ifPresent(series -> {
+            // Cumulative files grow, and begin anew each year.
+            reasons.removeIf(reason -> series.kind() == SeriesRules.Kind.CUMULATIVE
+                    && OF_LENGTH.contains(reason.code())
+                    && !GrossReasons.isGross(reason));
+            reasons.sort(Comparator.comparing(reason -> !GrossReasons.isGross(reason)));
+        });
         List<Message> notes = new ArrayList<>(reasons.subList(0, Math.min(MAX_REMARKS, reasons.size())));
         if (reasons.size() > MAX_REMARKS) {
             notes.add(Message.of("unusual.more").with("count", reasons.size() - MAX_REMARKS));

@@ -3,6 +3,7 @@ package io.landfall.engine.unusual;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.sender.Senders;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
@@ -35,5 +36,10 @@ public record Profile(
 
     double filledShare(Column column) {
         return (double) of(column).filled() / (double) figures.sampled();
+    }
+
+    /** The same after its sender may have been renamed. */
+    public Profile underTodaysName(Senders senders) {
+        return new Profile(file, sender.map(senders::nameOf), arrived, modified, rows, figures);
     }
 }

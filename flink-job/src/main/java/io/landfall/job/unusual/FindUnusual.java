@@ -19,6 +19,7 @@ import io.landfall.engine.manifest.Manifest;
 import io.landfall.engine.unusual.Baseline;
 import io.landfall.engine.unusual.Comparison;
 import io.landfall.engine.unusual.Figures;
+import io.landfall.engine.unusual.GrossReasons;
 import io.landfall.engine.unusual.Profile;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.history.FileHistory;
@@ -86,6 +87,7 @@ public final class FindUnusual {
             result = log.keep(
                     manifest.unit(),
                     answer.equals(Unusual.FINE)
+                                    && !isCorrectedSinceConfirmed(files.get(0).file())
                             ? new Compared(
                                     manifest.landedAt(),
                                     Map.of(first.fileId(), List.of(Message.of("comparison.confirmed"))),
@@ -103,12 +105,30 @@ public final class FindUnusual {
         return verdicts;
     }
 
-    /** Rows that count already can't be held, so their file only stays amber. */
+    /** A correction inherits the answers of its file, but no one has confirmed the values that it brings. */
+    private boolean isCorrectedSinceConfirmed(LandedFile file) throws IOException {
+        FileRef own = file.file();
+        return storedBefore(file)
+                        .filter(before -> !before.corrections().equals(file.corrections()))
+                        .isPresent()
+                && history.entry(new FileRef(own.dataset(), own.fileId(), own.generation() - 1, own.name()))
+                        .filter(asked -> asked.corrections().equals(file.corrections())
+                                && asked.question().isPresent())
+                        .isEmpty();
+    }
+
+    /** Rows that count already can't be held, so their file only stays amber. In a series, a correction can. */
     private Verdict verdict(LandedFile file, List<Message> notes, DatasetContract contract) throws IOException {
         List<Message> reasons = notes.stream().filter(Unusual::isReason).toList();
+        boolean hasSeries = contract.series().isPresent();
         boolean waits = !reasons.isEmpty()
-                && contract.fileRules().unusual() == UnusualFile.HOLD
-                && storedBefore(file).isEmpty();
+                && (contract.fileRules().unusual() == UnusualFile.HOLD
+                        || (hasSeries && reasons.stream().anyMatch(GrossReasons::isGross)))
+                && storedBefore(file)
+                        .map(before -> hasSeries
+                                && !before.corrections().equals(file.corrections())
+                                && Unusual.of(before).stream().noneMatch(GrossReasons::isGross))
+                        .orElse(true);
         return new Verdict(
                 notes,
                 waits
@@ -132,6 +152,7 @@ public final class FindUnusual {
         });
         known.stream()
                 .flatMap(unit -> unit.usual().stream())
+                .map(file -> file.underTodaysName(contract.senders()))
                 .sorted(Profile.ORDER)
                 .forEach(baseline::add);
         Map<String, List<Message>> notes = new HashMap<>();
@@ -153,7 +174,7 @@ public final class FindUnusual {
         return new Compared(manifest.landedAt(), notes, usual);
     }
 
-    /** Processing a file again raises no new doubt about it, and ends one only if its values may have changed. */
+    /** Without corrections, processing a file again raises no new doubt about it, and ends one only if its values may have changed. */
     private List<Message> notes(Candidate candidate, Baseline baseline, DatasetContract contract) throws IOException {
         Profile profile = candidate.profile();
         Optional<LedgerEntry> before = storedBefore(candidate.file());
@@ -161,6 +182,12 @@ public final class FindUnusual {
             return Comparison.notes(profile, baseline.peersOf(profile), contract);
         }
         List<Message> reasons = Unusual.of(before.get());
+        if (reasons.isEmpty()
+                && !before.get().corrections().equals(candidate.file().corrections())
+                && 2 * before.get().rows().stored() > candidate.rows().stored()) {
+            // Its peers include the file as it was, so only what the correction brings is unusual.
+            return Comparison.notes(profile, baseline.peersOf(profile), contract);
+        }
         boolean wasUsual = reasons.isEmpty() && Unusual.answer(before.get()).isEmpty();
         if (wasUsual && 2 * before.get().rows().stored() > candidate.rows().stored()) {
             return List.of();
