@@ -3,6 +3,7 @@ package io.landfall.cli.context;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
@@ -71,7 +72,11 @@ public record ToolContext(
             err.println(UntrustedText.message(name + ": tried without its companion " + missing
                     + ", which is not beside it; in the inbox it would wait for that"));
         }
-        return new SourceFile(file.name(), file.original(), file.arrivedAt(), companions.parameters(), hdfs);
+        boolean isDatedByFolder = contract.series()
+                .filter(series -> series.date() == SeriesRules.DateSource.FOLDER)
+                .isPresent();
+        return new SourceFile(
+                isDatedByFolder ? name : file.name(), file.original(), file.arrivedAt(), companions.parameters(), hdfs);
     }
 
     /** Something that wrong input can prevent. */

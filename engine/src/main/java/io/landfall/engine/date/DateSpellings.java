@@ -27,6 +27,10 @@ final class DateSpellings {
     private static final String GAP = "[-._/, ]{0,3}";
     private static final String NUMBER = "(?<m>\\d\\d?)";
     private static final String MONTH = "(?<!\\p{L})(?<m>" + String.join("|", Vocabulary.monthNames()) + ")(?!\\p{L})";
+
+    /** In «Форма 2 март 2026» the number is no day. */
+    private static final String NO_NOMINATIVE = "(?!(?:\\p{L}+[ьй]|март|август)(?!\\p{L}))";
+
     private static final String ORDINAL = "(?:[»\"]|st|nd|rd|th|-?го|-?[йе])?";
     private static final String DAY = "(?<d>\\d\\d?)" + ORDINAL;
     private static final String PART = "(?<m>[1-4]|(?<!\\p{L})(?:iv|i{1,3}))" + ORDINAL + GAP;
@@ -35,6 +39,7 @@ final class DateSpellings {
             "(?: ?г(?:ода|\\.)?)?[-t_, ]{0,3}(?:в |at )?(?<h>[01]\\d|2[0-3]|\\d(?=:))"
                     + "(?<s>[-:._]?)(?<m>[0-5]\\d)(?:\\k<s>(?<sec>[0-5]\\d))?(?![-._/]?\\d)(?: ?(?<half>[ap])m(?!\\p{L}))?");
     private static final Pattern DIGITS_OR_MONTH = Pattern.compile("\\d+|" + MONTH);
+    private static final Pattern PART_OF_DATE = Pattern.compile("(?iu)(?<!\\d)" + YEAR + "(?!\\d)|" + MONTH);
     private static final Pattern BARE_YEAR = Pattern.compile("(?<![№#])(?<![№#] )" + YEAR + "(?!\\d)");
 
     /** Within a group the leftmost match wins. A later group only sees what the earlier ones leave. */
@@ -45,10 +50,10 @@ final class DateSpellings {
                     day(YEAR + "(?<m>0[1-9]|1[0-2])(?<d>[0-3]\\d)(?=(?:\\d{4}|\\d{6})?(?!\\d))"),
                     numbers("(?<a>[0-3]\\d)(?<s>)(?<b>[0-3]\\d)" + YEAR + "(?!\\d)")),
             List.of(
-                    day("(?<![№#])(?<![№#] )(?<!\\p{L})" + DAY + GAP + "(?:of )?" + MONTH + GAP + YEAR + "(?!\\d)"),
+                    day("(?<![№#])(?<![№#] )(?<!\\p{L})" + DAY + GAP + "(?:of )?" + NO_NOMINATIVE + MONTH + GAP + YEAR
+                            + "(?!\\d)"),
                     day(MONTH + GAP + "(?:\\d\\d? ?[-–] ?)?" + DAY + "[-._, ]{1,2}" + YEAR + "(?!\\d)"),
                     day(YEAR + GAP + MONTH + GAP + DAY + "(?!\\d)"),
-                    day(YEAR + "/" + DAY + GAP + MONTH),
                     day(DAY + "(?<s>-?)" + MONTH + "\\k<s>(?<y>\\d\\d)(?!\\d)"),
                     numbers("(?<!v)(?<a>\\d\\d|\\d(?=/))(?<s>[-._/])(?<b>\\d\\d|\\d(?=/))\\k<s>(?<y>\\d\\d)(?!\\d)"),
                     new Form(YEAR + GAP + "w(?<m>0[1-9]|[1-4]\\d|5[0-3])(?!\\d)", DateSpellings::week)),
@@ -93,6 +98,16 @@ final class DateSpellings {
         }
         found.sort(Comparator.comparingInt(DateInText::start));
         return found;
+    }
+
+    /** A text in any case, with a space for each date, month and year. */
+    static String removedFrom(String text) {
+        StringBuilder lower = new StringBuilder();
+        text.chars().forEach(letter -> lower.append(Character.toLowerCase((char) letter))); // keeps positions
+        StringBuilder rest = new StringBuilder(text);
+        in(lower.toString())
+                .forEach(date -> rest.replace(date.start(), date.end(), " ".repeat(date.end() - date.start())));
+        return PART_OF_DATE.matcher(rest).replaceAll(" ").replaceAll(" +", " ");
     }
 
     /** What stays of a text from one date to the next. */

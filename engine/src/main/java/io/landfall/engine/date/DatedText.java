@@ -51,6 +51,10 @@ final class DatedText {
         return whole.found.stream().anyMatch(date -> date.end() > whole.text.lastIndexOf('/')) ? whole : name;
     }
 
+    boolean isBareYear() {
+        return found.stream().allMatch(date -> date.months() == 12);
+    }
+
     boolean hasDate() {
         return !found.isEmpty()
                 && found.stream().noneMatch(date -> date.meanings().isEmpty());

@@ -1,22 +1,37 @@
 package io.landfall.engine.date;
 
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.TimeFormat;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.TableLayout;
+import io.landfall.contract.text.NameSpellings;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.manifest.Inspection;
+import io.landfall.engine.manifest.LandedFile;
 import io.landfall.format.source.UnreadableFileException;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The date that a file is "as of", from where {@code landfall.series} says. Landing pins it among the file's parameters. An empty
@@ -50,11 +65,99 @@ public final class FileDates {
                 .or(() -> unasked(texts(source, path, entry.layout(), entry.parameters()), entry.allAnswers()));
     }
 
-    static DateSource source(DatasetContract contract) {
+    /**
+     * An inspection with the date among its parameters. One that has it already, from an earlier generation, stays.
+     *
+     * @throws UnreadableFileException if the date is missing, or with a question if it is ambiguous
+     */
+    public static Inspection pinned(
+            DatasetContract contract, String path, Inspection found, Map<String, String> answers)
+            throws UnreadableFileException {
+        DateSource source = source(contract);
+        if (source == DateSource.MODIFIED
+                || source == DateSource.ROWS
+                || found.parameters().containsKey(parameter(source))) {
+            return found;
+        }
+        Decisions decisions = new Decisions(answers, Decisions.Asker.WAIT);
+        List<LocalDateTime> dates = dates(
+                texts(source, contract.senders().withinFolder(path), found.layout(), found.parameters()), decisions);
+        Map<String, String> parameters = new HashMap<>(found.parameters());
+        parameters.put(parameter(source), Collections.max(dates).toString());
+        if (Set.copyOf(dates).size() > 1) {
+            if (TotalRules.of(contract).isSnapshots()) {
+                throw new UnreadableFileException(
+                        REASON,
+                        Message.of("date.sheets")
+                                .with(
+                                        "dates",
+                                        Phrases.first(
+                                                dates.stream()
+                                                        .map(DatedText::inWords)
+                                                        .toList(),
+                                                3)));
+            }
+            for (int table = 0; table < dates.size(); table++) {
+                parameters.put(
+                        parameter(source) + "." + (table + 1), dates.get(table).toString());
+            }
+        }
+        return new Inspection(
+                found.charset(),
+                found.header(),
+                found.entries(),
+                found.ranges(),
+                Stream.concat(found.notes().stream(), decisions.notes().stream())
+                        .toList(),
+                found.companions(),
+                found.layout().map(layout -> answered(layout, decisions.used())),
+                parameters);
+    }
+
+    private static TableLayout answered(TableLayout layout, Map<String, String> more) {
+        Map<String, String> answers = new HashMap<>(layout.answers());
+        answers.putAll(more);
+        return new TableLayout(layout.format(), layout.charset(), layout.tables(), answers, layout.rowDigest());
+    }
+
+    /** The cell of the date column in a table of a file, from 0, in the column's format. Empty if no date is pinned. */
+    public static String cell(DatasetContract contract, Column column, LandedFile file, int table) {
+        DateSource source = source(contract);
+        ZoneId zone = TotalRules.of(contract).zone();
+        Optional<LocalDateTime> date = source == DateSource.MODIFIED
+                ? Optional.of(LocalDateTime.ofInstant(file.modified(), zone))
+                : Optional.ofNullable(file.parameters().get(parameter(source) + "." + (table + 1)))
+                        .or(() -> Optional.ofNullable(file.parameters().get(parameter(source))))
+                        .map(LocalDateTime::parse);
+        TimeFormat format = column.type() instanceof ColumnType.Date day
+                ? TimeFormat.of(day)
+                : TimeFormat.of((ColumnType.Timestamp) column.type());
+        return date.map(time -> format.format(time.atZone(zone))).orElse("");
+    }
+
+    /** The unambiguous dates that names and title of a file have, for a draft. A bare year may be any number, and is left out. */
+    public static Map<DateSource, LocalDateTime> offered(
+            String path, Optional<TableLayout> layout, Map<String, String> parameters) {
+        Map<DateSource, LocalDateTime> dates = new EnumMap<>(DateSource.class);
+        for (DateSource source : DateSource.values()) {
+            List<DatedText> texts = texts(source, path, layout, parameters);
+            if (texts.size() == 1 && !texts.get(0).isBareYear()) {
+                unasked(texts, Map.of()).ifPresent(date -> dates.put(source, date));
+            }
+        }
+        return dates;
+    }
+
+    /** A name with a space in place of each of its dates, months and years. */
+    public static String withoutPeriods(String name) {
+        return DateSpellings.removedFrom(NameSpellings.composed(name));
+    }
+
+    private static DateSource source(DatasetContract contract) {
         return contract.series().map(SeriesRules::date).orElse(DateSource.MODIFIED);
     }
 
-    static String parameter(DateSource source) {
+    private static String parameter(DateSource source) {
         return "landfall.date." + source.name().toLowerCase(Locale.ROOT);
     }
 
@@ -100,7 +203,7 @@ public final class FileDates {
                         .entrySet().stream()
                                 .filter(line -> line.getKey().startsWith(TITLE))
                                 .map(line ->
-                                        line.getKey().substring(TITLE.length()).replaceFirst("^\\d+$", "") + ": "
+                                        line.getKey().substring(TITLE.length()).replaceFirst("^\\d+'*$", "") + ": "
                                                 + line.getValue())
                                 .filter(line -> new DatedText(DateSource.TITLE, line).hasDate())
                                 .collect(Collectors.joining("\n")));

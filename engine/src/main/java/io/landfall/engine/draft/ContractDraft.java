@@ -4,6 +4,10 @@ import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.ReportBinding;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.ContractEditor;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.edit.Edits;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
@@ -53,6 +57,31 @@ public record ContractDraft(String yaml, DatasetContract contract, List<Contract
      */
     public static ContractDraft of(List<SourceFile> files, String dataset, String charset, Questions questions)
             throws IOException {
+        return ofAdditions(files, dataset, charset, questions).withSeries(files, files, questions);
+    }
+
+    /** This draft of some files with the series that they show together with related ones. */
+    public ContractDraft withSeries(List<SourceFile> files, List<SourceFile> all, Questions questions)
+            throws IOException {
+        Map<String, Object> series = new LinkedHashMap<>(DraftSeries.of(contract, all));
+        series.computeIfPresent("dateColumn", (key, name) -> questions.name(name.toString()));
+        return series.isEmpty() ? this : tried(documentWith(series), files);
+    }
+
+    /** A draft of one file as release 1.1 can read it. */
+    public ContractDraft withoutSeries() {
+        String older = documentWith(Map.of());
+        return new ContractDraft(older, read(older), trials, waiting);
+    }
+
+    private String documentWith(Map<String, Object> series) {
+        ContractEditor editor = new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
+        Edits.apply(List.of(Edit.of("", Attribute.SERIES, series)), editor);
+        return new String(editor.document(), StandardCharsets.UTF_8);
+    }
+
+    private static ContractDraft ofAdditions(
+            List<SourceFile> files, String dataset, String charset, Questions questions) throws IOException {
         DraftAsker asker = new DraftAsker(questions);
         Decisions decisions = new Decisions(Map.of(), asker);
         DraftColumns columns = new DraftColumns(questions);

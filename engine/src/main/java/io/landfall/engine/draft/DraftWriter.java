@@ -148,7 +148,8 @@ final class DraftWriter {
             line("        physicalType: " + column.type().physicalType());
         }
         if (column.values() == Values.KEY) {
-            line("        # A likely key. With the next line, rows that repeat it are rejected.");
+            line(
+                    "        # A likely key, unless it only numbers the lines. The next line makes it unique across files.");
             line("        # primaryKey: true");
         }
         if (column.required()) {
@@ -190,6 +191,8 @@ final class DraftWriter {
         List<String> properties = new ArrayList<>();
         properties.add("  - property: landfall.reading");
         properties.add("    value: ask");
+        properties.add("  - property: landfall.series  # additions, overlapping, cumulative or snapshots");
+        properties.add("    value: additions");
         if (!open.isEmpty()) {
             properties.add(
                     "  - property: landfall.open  # only assumed here; a file that does not show these itself waits for an answer");

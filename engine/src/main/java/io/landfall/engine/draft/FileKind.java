@@ -1,8 +1,8 @@
 package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.engine.date.FileDates;
 import io.landfall.engine.layout.row.HeaderKey;
-import io.landfall.engine.value.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +21,10 @@ import java.util.regex.Pattern;
 public record FileKind(String stem, String extension, String packing, boolean nested) {
     private static final Pattern NAME = Pattern.compile("(.+?)(?:\\.([^.]+?))?(\\.(?i:gz|zst|bz2|zip))?");
 
-    private static final Pattern WORD = Pattern.compile("(?<=[-_ .(])(\\p{L}+|\\d)|\\d{4}");
+    /** What still differs from file to file once the dates are gone: weeks, quarters, serial numbers and marks of copies. */
+    private static final Pattern VARYING = Pattern.compile(
+            "(?iu)\\((?:\\d+|copy|копия)\\)|(?<![\\p{L}\\d])(?:[qw]\\d\\d?|г|года?|\\d\\d?\\.\\d\\d)(?![\\p{L}\\d])|(?<=[-_.])\\d{3,}|(?<=\\p{L})\\d{4,}");
+
     private static final List<String> TABLES =
             List.of("csv", "xlsx", "xlsm", "xls", "ods", "html", "htm", "xml", "dbf");
 
@@ -44,21 +47,22 @@ public record FileKind(String stem, String extension, String packing, boolean ne
     }
 
     /**
-     * What a file outside of all datasets has in common with later ones from the same source: its top folder, or else its name up to the
-     * first number or month. Empty if the name has nothing else.
+     * What a file outside of all datasets has in common with later ones from the same source: its top folder, or else its name without
+     * dates and serial numbers. Empty if the name has nothing else.
      */
     public static String family(String path) {
         if (path.contains("/")) {
             return HeaderKey.tidy(path.substring(0, path.indexOf('/')));
         }
-        String name = " " + stem(path).replaceFirst("^[-_ .\\d]+", "");
-        int end = WORD.matcher(name)
-                .results()
-                .filter(word -> Character.isDigit(word.group().charAt(0)) || Vocabulary.month(word.group()) > 0)
-                .mapToInt(word -> word.start())
-                .findFirst()
-                .orElse(name.length());
-        return HeaderKey.tidy(name.substring(0, end).replaceFirst("[-_ .(]+$", ""));
+        String undated = FileDates.withoutPeriods(stem(path));
+        // Beside a date, a small number names a form or a shop. Alone at the end, it counts files.
+        String name = undated.equals(stem(path)) ? undated.replaceFirst("[-_]\\d+$", "") : undated;
+        return HeaderKey.tidy(VARYING.matcher(name).replaceAll(" ").replaceAll("^[-_ .\\d]+|[-_ .()]+$", ""));
+    }
+
+    /** Whether a remembered name is the {@link #family} of a path, or its first words. */
+    public static boolean resembles(String path, String name) {
+        return family(path).matches("(?isu)" + Pattern.quote(name) + "(\\P{L}.*)?");
     }
 
     /** The globs that take such files, and the same table in any format that offices write. */

@@ -9,6 +9,7 @@ import io.landfall.engine.layout.BookFinder;
 import io.landfall.engine.layout.TableFinder;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
+import io.landfall.engine.layout.header.TitleParameters;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.validation.WrittenColumn;
 import io.landfall.format.Formats;
@@ -126,7 +127,7 @@ final class LayoutSearch {
         for (Table table : finder.tables(entry.number(), book)) {
             tables.addRecords(contract, container, format, table);
         }
-        finder.parameters().forEach(parameters::putIfAbsent);
+        TitleParameters.add(parameters, finder.parameters(), contract);
         if (!isTemplate) {
             noteOtherFormat(format);
         }
@@ -159,7 +160,7 @@ final class LayoutSearch {
                     matched.head().frame().names(),
                     scanned,
                     seekable);
-            matched.parameters().forEach(parameters::putIfAbsent);
+            TitleParameters.add(parameters, matched.parameters(), contract);
         }
         return format;
     }

@@ -12,6 +12,7 @@ import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.header.ColumnNames;
 import io.landfall.engine.layout.header.CrossTable;
 import io.landfall.engine.layout.header.DeclaredHead;
+import io.landfall.engine.layout.header.TitleParameters;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.LineAccount;
 import io.landfall.engine.layout.row.SkippedLines;
@@ -80,7 +81,7 @@ public final class BookFinder {
                 .matchWithPositions(whole.frame().names(), false);
         CrossTable.match(contract, whole.frame(), known);
         SheetHead head = SideTables.settle(whole, field -> known[field] >= 0, decisions);
-        head.parameters().forEach(parameters::putIfAbsent);
+        TitleParameters.add(parameters, head.parameters(), contract);
         Table table =
                 new TableFinder(new Terms(head.local(contract), decisions, terms.declared())).ofSheet(entry, head);
         SkippedLines skipped = new SkippedLines(table.lines().skipped());

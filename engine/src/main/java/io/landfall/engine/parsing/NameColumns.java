@@ -1,6 +1,8 @@
 package io.landfall.engine.parsing;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.engine.date.FileDates;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -8,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Gives the columns whose value stands in the name of the file, sheet or sender that value in every row. */
+/** Gives the columns whose value stands in the name of the file, sheet or sender, or is the date of the file, that value in every row. */
 final class NameColumns implements BatchReader {
     private final BatchReader reader;
     private final Map<Integer, byte[]> values;
@@ -32,6 +34,10 @@ final class NameColumns implements BatchReader {
     }
 
     private static String nameFor(Column column, RangeContext context) {
+        if (context.contract().series().flatMap(SeriesRules::dateColumn).equals(Optional.of(column.name()))) {
+            return FileDates.cell(
+                    context.contract(), column, context.file(), context.range().entry());
+        }
         if (context.contract().senders().columns().contains(column.name())) {
             return context.file().sender().orElse("");
         }

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.TableLayout;
+import io.landfall.engine.date.FileDates;
 import io.landfall.engine.inspection.LocalInspection;
 import io.landfall.engine.inspection.SenderInRows;
 import io.landfall.engine.layout.Findings;
@@ -154,7 +155,13 @@ public record ContractTrial(
             String name, Original original, Instant arrivedAt, Map<String, String> parameters, String hdfs) {
         LandedFile landed(DatasetContract contract, Inspection inspection) throws IOException {
             Optional<String> sender = contract.senders().ofPath(name);
-            return LocalInspection.landed(contract, name, original, arrivedAt, parameters, inspection)
+            return LocalInspection.landed(
+                            contract,
+                            name,
+                            original,
+                            arrivedAt,
+                            parameters,
+                            FileDates.pinned(contract, name, inspection, Map.of()))
                     .withSender(sender.isPresent() ? sender : SenderInRows.find(contract, original, inspection));
         }
     }

@@ -48,6 +48,7 @@ public final class Vocabulary {
         ITEM,
         KEY,
         MONEY,
+        LEVEL,
         TIME
     }
 

@@ -6,6 +6,7 @@ import io.landfall.contract.event.EventData.FileArrived;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
@@ -24,10 +25,12 @@ import io.landfall.job.landing.copy.MoveIntoFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +50,12 @@ final class UnknownFiles {
     private static final int MOST_FILES = 1_000;
 
     private static final Pattern YAML = Pattern.compile("(?i)\\.ya?ml$");
+    private static final int MAX_STEM_LENGTH = 60;
+
+    /** A proposal is drafted again as its first files arrive, since they show its series. */
+    private static final int MAX_REDRAFTED_FILES = 4;
+
+    private static final long MAX_REDRAFTED_ROWS = 50_000;
     private static final int MOST_DATASETS = 10;
     private static final long MOST_BYTES = 1L << 30;
 
@@ -54,12 +63,13 @@ final class UnknownFiles {
     private final Hdfs hdfs;
     private final Path inbox;
     private final DraftFromInbox drafts;
+    private final Map<String, Integer> redrafts = new HashMap<>();
 
     UnknownFiles(JobContracts contracts, Hdfs hdfs, Path inbox) {
         this.contracts = contracts;
         this.hdfs = hdfs;
         this.inbox = inbox;
-        this.drafts = new DraftFromInbox(inbox);
+        this.drafts = new DraftFromInbox(inbox, hdfs);
     }
 
     /** Says what the file waits for; nothing if it is being moved into the folder of its new dataset, or may be a companion. */
@@ -80,12 +90,17 @@ final class UnknownFiles {
                             .with("file", file.name().substring(slash + 1))));
         }
         String dataset = CleanNames.dataset(slash < 0 ? FileKind.stem(file.name()) : folder);
-        List<DatasetContract> owners = inForce.values().stream()
-                .filter(contract -> contract.reading().inboxNames().stream()
-                        .anyMatch(FileKind.family(file.name())::equalsIgnoreCase))
-                .toList();
+        List<String> suggested = withName(inForce, name -> FileKind.resembles(file.name(), name));
+        if (isForNewDataset(file)) {
+            return proposeAsked(file, dataset, suggested, inForce);
+        }
+        List<String> owners = withName(inForce, FileKind.family(file.name())::equalsIgnoreCase);
         if (owners.size() == 1) {
-            return move(file, dataset, owners.get(0).dataset());
+            return move(file, dataset, owners.get(0));
+        }
+        if (suggested.size() == 1 && folder.isEmpty() && !hdfs.exists(Layout.draft(dataset))) {
+            return Optional.of(
+                    waiting(file, Layout.NO_DATASET, Message.of("wait.folder").with("dataset", suggested.get(0))));
         }
         if (inForce.containsKey(dataset)) {
             boolean isMoved =
@@ -101,6 +116,40 @@ final class UnknownFiles {
             return Optional.empty();
         }
         return Optional.of(propose(file, folder, dataset, inForce));
+    }
+
+    private static List<String> withName(Map<String, DatasetContract> inForce, Predicate<String> fits) {
+        return inForce.values().stream()
+                .filter(contract -> contract.reading().inboxNames().stream().anyMatch(fits))
+                .map(DatasetContract::dataset)
+                .toList();
+    }
+
+    private boolean isForNewDataset(UnknownFile file) {
+        return Files.exists(inbox.resolve(InboxNames.newMarker(file.name())));
+    }
+
+    /** Proposes a dataset under a free name, whatever the file resembles. */
+    private Optional<StageEvent> proposeAsked(
+            UnknownFile file, String dataset, List<String> suggested, Map<String, DatasetContract> inForce)
+            throws IOException {
+        String name = dataset;
+        for (int number = 2; inForce.containsKey(name); number++) {
+            if (hdfs.exists(Layout.draft(name))) {
+                return Optional.empty(); // it is being accepted
+            }
+            name = dataset.substring(0, Math.min(dataset.length(), MAX_STEM_LENGTH)) + "-" + number;
+        }
+        StageEvent event = propose(file, "", name, inForce);
+        if (suggested.isEmpty() && name.equals(dataset)) {
+            // No older dataset has its name, so it may follow files that came with it into their new one.
+            try {
+                Files.deleteIfExists(inbox.resolve(InboxNames.newMarker(file.name())));
+            } catch (IOException e) {
+                LOG.warn("can't remove the marker of {}; it keeps a proposal of its own", file.name(), e);
+            }
+        }
+        return Optional.of(event);
     }
 
     /** Moves a file into the dataset that takes such names, and discards what was proposed from it. If that fails, it waits. */
@@ -135,7 +184,32 @@ final class UnknownFiles {
             }
             return proposeNew(file, folder, dataset, inForce);
         }
-        return proposed(file, folder, proposed.get(), Optional.empty());
+        StageEvent event = proposed(file, folder, proposed.get(), Optional.empty());
+        if (!file.name().equals(proposed.get().source())) {
+            redraft(dataset, file);
+        }
+        return event;
+    }
+
+    /** Leaves a proposal alone that a person has changed, or changes meanwhile. */
+    private void redraft(String dataset, UnknownFile file) throws IOException {
+        Optional<ProposedContract> before = LostFile.read(hdfs, Layout.draft(dataset), ProposedContract.class)
+                .filter(draft ->
+                        draft.edits().isEmpty() && draft.answered() == 0 && draft.rows() <= MAX_REDRAFTED_ROWS);
+        ProposedContract again;
+        try {
+            if (before.isEmpty() || redrafts.merge(dataset, 1, Integer::sum) > MAX_REDRAFTED_FILES) {
+                return;
+            }
+            again = drafts.again(before.get(), List.of(), before.get().names(), file.seenAt());
+        } catch (IOException | RuntimeException e) { // its first file may be gone, or be another one
+            LOG.info("the proposal {} stays as it is", dataset, e);
+            return;
+        }
+        if (!again.yaml().equals(before.get().yaml())
+                && before.equals(LostFile.read(hdfs, Layout.draft(dataset), ProposedContract.class))) {
+            hdfs.write(Layout.draft(dataset), Json.bytes(again));
+        }
     }
 
     private StageEvent proposeNew(UnknownFile file, String folder, String dataset, Map<String, DatasetContract> inForce)
@@ -143,6 +217,7 @@ final class UnknownFiles {
         if (file.bytes() > MOST_BYTES) {
             return waiting(file, Layout.NO_DATASET, Message.of("wait.too-long-to-propose"));
         }
+        redrafts.remove(dataset);
         ContractDraft draft;
         ChosenAnswers questions = new ChosenAnswers(List.of(), Map.of());
         try {
@@ -152,7 +227,8 @@ final class UnknownFiles {
             return waiting(file, Layout.NO_DATASET, notReadable(e, inForce.keySet()));
         }
         Optional<SimilarContract> similar = SimilarContract.of(draft.contract(), inForce.values());
-        if (similar.filter(other -> other.differences().isEmpty()).isPresent()) {
+        if (!isForNewDataset(file)
+                && similar.filter(other -> other.differences().isEmpty()).isPresent()) {
             String other = similar.get().dataset();
             return waiting(
                     file, Layout.NO_DATASET, Message.of("wait.same-columns").with("dataset", other));

@@ -1,5 +1,7 @@
 package io.landfall.engine.layout.header;
 
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.layout.row.Remarks;
 import io.landfall.format.record.Row;
@@ -39,6 +41,22 @@ public final class TitleParameters {
             }
         }
         return parameters;
+    }
+
+    /** Adds those of a further table. The first table wins, unless the title dates the file: then no line may be hidden. */
+    public static void add(Map<String, String> all, Map<String, String> further, DatasetContract contract) {
+        boolean keepsAll = contract.series()
+                .filter(series -> series.date() == SeriesRules.DateSource.TITLE)
+                .isPresent();
+        further.forEach((name, value) -> {
+            String key = name;
+            while (keepsAll
+                    && all.size() < MAX_PARAMETERS
+                    && !all.getOrDefault(key, value).equals(value)) {
+                key += "'";
+            }
+            all.putIfAbsent(key, value);
+        });
     }
 
     /** A delimiter with a space behind it is punctuation, as in {@code Rig 4; run 17}; it becomes a comma. */

@@ -33,7 +33,7 @@ public final class ProposeAgain implements Handler {
     public ProposeAgain(Hdfs hdfs, String inbox, Clock clock) {
         this.hdfs = hdfs;
         this.proposed = new ProposedContracts(hdfs);
-        this.drafts = new DraftFromInbox(Path.of(inbox));
+        this.drafts = new DraftFromInbox(Path.of(inbox), hdfs);
         this.clock = clock;
     }
 

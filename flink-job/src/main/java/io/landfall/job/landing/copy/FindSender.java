@@ -1,5 +1,6 @@
 package io.landfall.job.landing.copy;
 
+import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.sender.Senders;
 import io.landfall.engine.inspection.InspectContent;
@@ -8,6 +9,7 @@ import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.Claim;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -30,6 +32,7 @@ public final class FindSender {
         Senders senders = contract.senders();
         Map<String, String> common = claim.answersFor(file.claimed());
         Optional<String> sender = Optional.ofNullable(common.get(Senders.QUESTION))
+                .map(senders::nameOf)
                 .filter(senders.names()::contains)
                 .or(() -> senders.ofPath(file.file().name()));
         CopiedFile read = file;
@@ -41,8 +44,16 @@ public final class FindSender {
                 sender = SenderInRows.assumed(contract, original, common);
             }
         }
-        Map<String, String> answers = claim.answersFor(file.claimed(), sender);
+        Map<String, String> answers = answers(file, sender);
         return (isRead(read) && answers.equals(common) ? read : inspect(file, original, answers)).from(sender);
+    }
+
+    /** All answers that a file of a sender is read with. */
+    public Map<String, String> answers(CopiedFile file, Optional<String> sender) {
+        Map<String, String> all =
+                new HashMap<>(LastingAnswers.forSender(file.claimed().lastingAnswers(), sender, contract.senders()));
+        all.putAll(claim.ownAnswers());
+        return all;
     }
 
     private static boolean isRead(CopiedFile file) {

@@ -14,10 +14,12 @@ import java.util.stream.Stream;
 /** Moves files of the inbox into the folder of a new dataset. Done again, it does nothing. */
 public final class MoveIntoFolder {
     private final InboxReader inbox;
+    private final Path root;
 
     /** Moves files of this inbox. */
     public MoveIntoFolder(String inbox) {
         this.inbox = new InboxReader(inbox);
+        this.root = Path.of(inbox);
     }
 
     /** Whether there is a file at this path below the inbox. */
@@ -27,6 +29,15 @@ public final class MoveIntoFolder {
                     && Files.isRegularFile(inbox.path("", file), LinkOption.NOFOLLOW_LINKS);
         } catch (InaccessibleException e) {
             return false; // it is not below the inbox
+        }
+    }
+
+    /** The names of the files in the inbox itself. */
+    public List<String> looseFiles() throws IOException {
+        try (Stream<Path> paths = Files.list(root)) {
+            return paths.map(path -> root.toUri().relativize(path.toUri()).getPath())
+                    .filter(this::has)
+                    .toList();
         }
     }
 
@@ -61,6 +72,7 @@ public final class MoveIntoFolder {
                 if (Files.exists(source) && !Files.exists(target)) {
                     Files.createDirectories(target.getParent());
                     moved += isMoved(source, target) ? 1 : 0;
+                    Files.deleteIfExists(root.resolve(InboxNames.newMarker(file)));
                 }
             }
         } catch (InaccessibleException e) {

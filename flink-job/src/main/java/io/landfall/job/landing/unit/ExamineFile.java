@@ -10,6 +10,7 @@ import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.Senders;
+import io.landfall.engine.date.FileDates;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.inspection.RowDigest;
@@ -72,7 +73,11 @@ final class ExamineFile {
             if (copied.failure().isPresent()) {
                 return ExaminedFile.stopped(copied, copied.failure(), came);
             }
-            Inspection inspection = copied.inspection().orElseThrow();
+            Inspection inspection = FileDates.pinned(
+                    contract,
+                    copied.file().name(),
+                    copied.inspection().orElseThrow(),
+                    new FindSender(claim, contract, rangeBytes).answers(copied, copied.sender()));
             checkRows(inspection, contract);
             if (raw.isPresent() && !claim.keepsLayout()) {
                 inspection = RowDigest.added(

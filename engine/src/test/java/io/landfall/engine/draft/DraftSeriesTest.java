@@ -1,0 +1,85 @@
+package io.landfall.engine.draft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.engine.layout.Reading;
+import io.landfall.engine.trial.ContractTrial.SourceFile;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class DraftSeriesTest {
+    private static SourceFile days(String name, int first, int last, int base) {
+        return Reading.file(
+                name,
+                Reading.utf8(IntStream.rangeClosed(first, last)
+                        .mapToObj(day -> day + ",2025-07-" + day + "," + (base + 7 * day) + "\n")
+                        .collect(Collectors.joining("", "Id,Day,Amount\n", ""))));
+    }
+
+    private static SourceFile items(String name, String header, String prefix, int first) {
+        return Reading.file(
+                name,
+                Reading.utf8(
+                        header + "\n" + prefix + "tea," + first + "\n" + prefix + "rice,340\n" + prefix + "salt,75\n"));
+    }
+
+    private static String series(SourceFile... files) throws IOException {
+        DatasetContract contract = Reading.draft(files).contract();
+        assertThat(contract.fileRules().keys()).isEmpty();
+        SeriesRules series = contract.series().orElseThrow();
+        return series.kind() + " " + series.date() + (series.complete() ? " complete" : "")
+                + series.dateColumn().map(name -> " " + name).orElse("");
+    }
+
+    @Test
+    void findsFilesThatGrowOrMoveOn() throws IOException {
+        assertThat(series(days("to 2025-07-15.csv", 10, 15, 500), days("to 2025-07-18.csv", 10, 18, 502)))
+                .isEqualTo("CUMULATIVE ROWS");
+        assertThat(series(days("2025-07-21.csv", 13, 21, 500), days("2025-07-15.csv", 10, 15, 500)))
+                .isEqualTo("OVERLAPPING ROWS complete");
+    }
+
+    @Test
+    void findsSnapshotsByTheirRowsOrNames() throws IOException {
+        assertThat(series(
+                        items("Остатки 14.07.2025.csv", "Товар,Количество", "", 20),
+                        items("Остатки 15.07.2025.csv", "Товар,Количество", "", 12)))
+                .isEqualTo("SNAPSHOTS FILE file_date");
+        assertThat(series(
+                        items("2025-07-14/list.csv", "Day,Item,Price", "2025-07-14,", 20),
+                        items("2025-07-15/list.csv", "Day,Item,Price", "2025-07-15,", 21)))
+                .isEqualTo("SNAPSHOTS ROWS");
+    }
+
+    @Test
+    void addsUpSteadyAmountsUnderTheDatesOfTheirFolders() throws IOException {
+        assertThat(series(
+                        items("2025/06/rent.csv", "Stall,Amount", "", 20),
+                        items("2025/07/rent.csv", "Stall,Amount", "", 20)))
+                .isEqualTo("ADDITIONS FOLDER file_date");
+    }
+
+    @Test
+    void proposesAdditionsWithoutClearEvidence() throws IOException {
+        assertThat(List.of(
+                        series(days("2025-07-15.csv", 10, 15, 500)),
+                        series(days("2025-07-15.csv", 10, 15, 500), days("2025-07-21.csv", 16, 21, 500)),
+                        series(days("2025-07-15.csv", 10, 15, 500), days("2025-07-18.csv", 10, 18, 900)),
+                        series(days("north.csv", 10, 15, 500), days("south.csv", 10, 18, 500)),
+                        series(
+                                items("shop 2011.csv", "Item,Price", "", 1),
+                                items("shop 2012.csv", "Item,Price", "", 2))))
+                .containsOnly("ADDITIONS MODIFIED");
+    }
+
+    @Test
+    void leavesTheSeriesOutForAnOlderRelease() throws IOException {
+        assertThat(Reading.draft(days("a.csv", 10, 15, 500)).withoutSeries().yaml())
+                .doesNotContain("series", "additions");
+    }
+}

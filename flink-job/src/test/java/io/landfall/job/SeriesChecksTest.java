@@ -1,0 +1,176 @@
+package io.landfall.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Part;
+import io.landfall.contract.ledger.Unusual;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.hdfs.Hdfs;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.flink.test.junit5.MiniClusterExtension;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Dates of files, grossly unusual files and corrections, through the whole job. */
+class SeriesChecksTest {
+    private static final String CONTRACT = """
+            apiVersion: v3.1.0
+            kind: DataContract
+            id: %s
+            version: 1.0.0
+            status: active
+            schema:
+              - name: rows
+                properties:
+                  - {name: day, logicalType: date}
+                  - {name: amount, logicalType: integer}
+            customProperties: [%s]
+            """;
+
+    @RegisterExtension
+    static final MiniClusterExtension FLINK = RunningJob.cluster();
+
+    @TempDir
+    static Path folder;
+
+    private static RunningJob job;
+
+    @BeforeAll
+    static void startsTheJob() throws Exception {
+        Path datasets = Files.createDirectories(folder.resolve("datasets"));
+        for (String dataset : List.of("sizes", "typed", "typed-old", "dated")) {
+            String series = dataset.equals("dated") ? "{kind: snapshots, date: file, dateColumn: day}" : "additions";
+            Files.writeString(
+                    datasets.resolve(dataset + ".odcs.yaml"),
+                    CONTRACT.formatted(
+                            dataset,
+                            dataset.endsWith("-old") ? "" : "{property: landfall.series, value: " + series + "}"));
+        }
+        job = RunningJob.start(folder, datasets, Duration.ofMillis(200), 1 << 20);
+    }
+
+    @AfterAll
+    static void stopsTheJob() {
+        job.close();
+    }
+
+    @Test
+    void holdsAFileInAnotherUnitOrYearAndOnlyWarnsOfLess() throws Exception {
+        sendThreeMonths("sizes");
+        LedgerEntry cents = month("sizes", "2025-04", 500, "");
+        assertThat(cents.question().orElseThrow().text().english()).contains("about 100 ×");
+        assertThat(month("sizes", "2024-04", 5, "").question().map(Question::kind))
+                .contains(Question.Kind.UNUSUAL);
+        assertThat(Unusual.of(month("sizes", "2025-05", 50, ""))).hasSize(1);
+        assertThat(rows("sizes")).isEqualTo(4 * 15);
+
+        answer(cents, Unusual.FINE);
+        assertThat(rows("sizes")).isEqualTo(5 * 15);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"typed", "typed-old"})
+    void checksEachTypedYearLikeOneThatArrives(String dataset) throws Exception {
+        sendThreeMonths(dataset);
+        LedgerEntry file =
+                correct(month(dataset, "2025-04", 5, "2025-04-31,5\n2025-04-32,6\n2025-04-33,7\n"), 17, "2025-04-26");
+        assertThat(Unusual.of(file)).isEmpty();
+
+        file = correct(file, 18, "2052-04-27");
+        assertThat(Unusual.of(file)).singleElement().asString().contains("2052");
+        assertThat(rows(dataset)).isEqualTo(dataset.equals("typed") ? 61 : 62);
+
+        file = after(file, "confirm", Map.of());
+        assertThat(Unusual.of(file)).isEmpty();
+        assertThat(rows(dataset)).isEqualTo(62);
+        assertThat(Unusual.of(correct(file, 19, "2205-04-28")))
+                .singleElement()
+                .asString()
+                .contains("2205");
+    }
+
+    @Test
+    void storesTheDateOfAFileOrAsksForIt() throws Exception {
+        assertThat(days(send("dated", "на 16 марта 2025.csv", "amount\n4\n"))).containsExactly("2025-03-16");
+        assertThat(days(send("dated", "на 17 марта 2025.csv", "amount\n4\n"))).containsExactly("2025-03-17");
+        assertThat(send("dated", "today.csv", "amount\n4\n").failure().map(LedgerEntry.Failure::reason))
+                .contains("no-date");
+
+        LedgerEntry answered = answer(send("dated", "03-04-2025.csv", "amount\n5\n6\n7\n8x\n9\n"), "mdy");
+        assertThat(days(after(answered, "substitute", Map.of("column", "amount", "value", "8x", "by", "8"))))
+                .hasSize(5)
+                .containsOnly("2025-03-04");
+    }
+
+    private static List<String> days(LedgerEntry entry) throws Exception {
+        return RunningJob.query("SELECT day FROM " + job.parquet(entry, Part.Kind.CURATED));
+    }
+
+    private static long rows(String dataset) throws IOException {
+        DatasetState state =
+                History.read(Hdfs.connect(job.hdfs().root()), dataset).state();
+        return state.counting().stream().mapToLong(state::rows).sum();
+    }
+
+    private static void sendThreeMonths(String dataset) throws Exception {
+        for (String month : List.of("2025-01", "2025-02", "2025-03")) {
+            month(dataset, month, 5, "");
+        }
+    }
+
+    private static LedgerEntry month(String dataset, String month, int amount, String more) throws Exception {
+        return send(
+                dataset,
+                month + ".csv",
+                IntStream.range(10, 25)
+                        .mapToObj(day -> month + "-" + day + "," + amount + "\n")
+                        .collect(Collectors.joining("", "day,amount\n", more)));
+    }
+
+    private static LedgerEntry send(String dataset, String name, String text) throws Exception {
+        job.drop(dataset, name, text.getBytes(StandardCharsets.UTF_8));
+        return job.closed(dataset, name, 1);
+    }
+
+    private static LedgerEntry correct(LedgerEntry file, int line, String day) throws Exception {
+        return after(
+                file,
+                "correct",
+                Map.of("cells", Json.text(List.of(Map.of("line", line, "column", "day", "text", day)))));
+    }
+
+    private static LedgerEntry answer(LedgerEntry file, String choice) throws Exception {
+        return after(
+                file, "answer", Map.of("question", file.question().orElseThrow().id(), "choice", choice));
+    }
+
+    private static LedgerEntry after(LedgerEntry entry, String verb, Map<String, String> more) throws Exception {
+        FileRef file = entry.file();
+        Map<String, String> arguments = new HashMap<>(more);
+        arguments.putAll(Map.of("dataset", file.dataset(), "fileId", file.fileId()));
+        EventData.CommandResult result = job.ask(UUID.randomUUID().toString(), verb, arguments);
+        assertThat(result.outcome()).as(result.message()).isEqualTo(EventData.Outcome.DONE);
+        return job.closed(file.dataset(), file.name(), file.generation() + 1);
+    }
+}
