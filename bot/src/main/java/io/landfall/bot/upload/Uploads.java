@@ -12,6 +12,7 @@ import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.sender.Senders;
 import java.io.IOException;
@@ -89,6 +90,9 @@ public final class Uploads implements WebFeature {
             throw new BadRequestResponse(Pages.texts(context).get(problem));
         }
         String path = place.get();
+        if (path.equals(name) && "true".equals(context.queryParam("new"))) {
+            inbox.put(InboxNames.newMarker(name), InputStream.nullInputStream());
+        }
         try (InputStream content = context.req().getInputStream()) {
             inbox.put(path, content);
         }

@@ -247,7 +247,7 @@ document.addEventListener("change", (event) => {
 async function sendFiles(files, address, sender, texts) {
   for (const file of files) {
     tell(`${file.name} …`);
-    const query = sender ? `?${new URLSearchParams({ sender })}` : "";
+    const query = sender ? `?${new URLSearchParams({ sender })}` : address === "/inbox" ? "?new=true" : "";
     const answer = await request(`${address}/${encodeURIComponent(file.name)}${query}`, { method: "PUT", body: file });
     if (!answer.ok) {
       tell(`${texts.failed ?? ""} ${file.name}: ${await answer.text()}`, true);

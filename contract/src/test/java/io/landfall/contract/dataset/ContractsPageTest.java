@@ -57,7 +57,7 @@ class ContractsPageTest {
         }
 
         assertThat(properties)
-                .hasSize(53)
+                .hasSize(54)
                 .allSatisfy(property -> assertThat(page).contains("`" + property + "`"));
     }
 
