@@ -1,5 +1,7 @@
 package io.landfall.engine.storage;
 
+import io.landfall.engine.history.rows.RowSummary;
+import java.util.stream.Stream;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RangeResult;
@@ -22,6 +24,7 @@ import java.util.Optional;
  * @param findings what its rows show, if its layout comes from head and tail
  * @param figures of its valid rows, if it is compared with earlier files
  * @param sketch what identifies its rows
+ * @param summary of its valid rows; empty if it must be read from the parts
  */
 public record FileResult(
         FileRef file,
@@ -31,8 +34,11 @@ public record FileResult(
         List<Message> warnings,
         Optional<Findings> findings,
         Optional<Figures> figures,
-        Optional<RowSketch> sketch) {
-    /** Copies the lists. */
+        Optional<RowSketch> sketch, Optional<RowSummary> summary) {
+    /** So many of a file's bad rows are shown to people at once. */
+static final int MAX_FIRST_REJECTS = 3;
+
+/** Copies the lists. */
     public FileResult {
         ranges = List.copyOf(ranges);
         firstRejects = List.copyOf(firstRejects);
@@ -46,7 +52,7 @@ public record FileResult(
             List<RejectedLine> firstRejects,
             Optional<Failure> failure,
             List<Message> warnings) {
-        this(file, ranges, firstRejects, failure, warnings, Optional.empty(), Optional.empty(), Optional.empty());
+        this(file, ranges, firstRejects, failure, warnings, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** The same with further findings. */
@@ -54,7 +60,7 @@ public record FileResult(
         Findings all = findings.orElse(Findings.NONE).plus(more.orElse(Findings.NONE));
         return all.equals(Findings.NONE)
                 ? this
-                : new FileResult(file, ranges, firstRejects, failure, warnings, Optional.of(all), figures, sketch);
+                : new FileResult(file, ranges, firstRejects, failure, warnings, Optional.of(all), figures, sketch, summary);
     }
 
     /** The same with the sketch of further rows. */
@@ -67,7 +73,7 @@ public record FileResult(
                 warnings,
                 findings,
                 figures,
-                sketch.map(own -> more.map(own::plus).orElse(own)).or(() -> more));
+                sketch.map(own -> more.map(own::plus).orElse(own)).or(() -> more), summary);
     }
 
     /** The same with the figures of further rows. */
@@ -81,11 +87,22 @@ public record FileResult(
                         failure,
                         warnings,
                         findings,
-                        figures.map(own -> own.plus(more.get())).or(() -> more),
-                        sketch);
+                        figures.map(own -> own.plus(more.get())).or(() -> more), sketch, summary);
     }
 
-    /** Rows that no SQL went over. */
+    FileResult summarised(Optional<RowSummary> rows) {
+return new FileResult(file, ranges, firstRejects, failure, warnings, findings, figures, sketch, rows);
+}
+
+/** Joins the results of two splits of a file. */
+public FileResult followedBy(FileResult next) {
+return new FileResult(file, Stream.concat(ranges.stream(), next.ranges.stream()).toList(),
+Stream.concat(firstRejects.stream(), next.firstRejects.stream()).limit(MAX_FIRST_REJECTS).toList())
+.plus(findings).plus(next.findings).plusFigures(figures).plusFigures(next.figures)
+.summarised(summary.flatMap(own -> next.summary.map(own::plus)));
+}
+
+/** Rows that no SQL went over. */
     public FileResult(FileRef file, List<RangeResult> ranges, List<RejectedLine> firstRejects) {
         this(file, ranges, firstRejects, Optional.empty(), List.of());
     }

@@ -1,5 +1,8 @@
 package io.landfall.engine.storage;
 
+import io.landfall.engine.history.rows.RowShape;
+import io.landfall.engine.history.rows.SummariseRows;
+import io.landfall.engine.history.Rules;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.layout.FileRef;
@@ -33,8 +36,7 @@ import org.jspecify.annotations.Nullable;
  * rows: they are kept in memory until the end of their file, which is near, since such files are small.
  */
 public final class StoredSplit {
-    /** So many of a file's bad rows are shown to people at once. */
-    private static final int FIRST = 3;
+    
 
     private final WriteBehind writes;
     private final RowGroupPool groups;
@@ -46,6 +48,7 @@ public final class StoredSplit {
     private @Nullable OpenPart held;
     private @Nullable OpenQuarantine quarantine;
     private @Nullable StoredFile file;
+private @Nullable RowShape shape;
 
     public StoredSplit(WriteBehind writes, RowGroupPool groups, UnitSplit split, QuarantinePart.Writers rejects) {
         this.rejects = rejects;
@@ -82,6 +85,7 @@ public final class StoredSplit {
     private static final class StoredFile {
         private final FileRef file;
         private final SketchRows sketch;
+private final SummariseRows summary;
         private final List<StoredRange> ranges = new ArrayList<>();
         private final List<RejectedLine> firstRejects = new ArrayList<>();
         private final Optional<FiguresSampler> sampler;
@@ -89,7 +93,8 @@ public final class StoredSplit {
         private boolean isHeld;
         private Findings findings = Findings.NONE;
 
-        StoredFile(FileRef file, DatasetContract contract) {
+        StoredFile(FileRef file, DatasetContract contract, RowShape shape) {
+this.summary = new SummariseRows(shape, file);
             this.sketch = new SketchRows(contract);
             this.sampler = FiguresSampler.of(file, contract);
             this.file = file;
@@ -116,13 +121,15 @@ public final class StoredSplit {
         RangeContext context = batch.context();
         StoredFile of = file;
         if (of == null) {
-            of = new StoredFile(context.file().file(), context.contract());
+            shape = shape == null ? new RowShape(new Rules(context.contract())) : shape;
+of = new StoredFile(context.file().file(), context.contract(), shape);
             file = of;
             files.add(of);
         }
         StoredRange range = of.range(context);
         of.findings = of.findings.plus(batch.findings());
         of.sketch.add(batch);
+of.summary.add(batch);
         range.read += batch.rowsRead();
         range.skipped += batch.rowsSkipped();
         range.stored += batch.selected();
@@ -198,7 +205,7 @@ public final class StoredSplit {
         open.part().write(row, of.file);
         range.quarantined++;
         range.rejectsByRule.merge(row.key(), 1L, Long::sum);
-        if (of.firstRejects.size() < FIRST) {
+        if (of.firstRejects.size() < FileResult.MAX_FIRST_REJECTS) {
             of.firstRejects.add(new RejectedLine(row.line(), row.coded()));
         }
     }
@@ -221,7 +228,7 @@ public final class StoredSplit {
             results.add(new FileResult(of.file, ranges, of.firstRejects)
                     .plus(Optional.of(of.findings))
                     .plusFigures(of.sampler.map(FiguresSampler::figures))
-                    .sketched(of.sketch.result()));
+                    .sketched(of.sketch.result()).summarised(of.summary.result()));
         }
         return results;
     }

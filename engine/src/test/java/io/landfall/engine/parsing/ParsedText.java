@@ -57,17 +57,22 @@ public final class ParsedText {
      * @param capacity how many rows there may be
      */
     public static SliceBatch batch(DatasetContract contract, List<String> header, byte[] bytes, int capacity) {
-        return batch(contract, context(contract, header, TIME), bytes, capacity);
+        return batch(contract, context(contract, header, TIME), bytes, capacity, 1);
     }
 
     /** The rows, in the contract's charset, of a file that arrived at a time. */
     public static SliceBatch arrived(Instant time, DatasetContract contract, List<String> header, String rows) {
         byte[] bytes = rows.getBytes(Charset.forName(contract.csv().charset()));
-        return batch(contract, context(contract, header, time), bytes, 1_000);
+        return batch(contract, context(contract, header, time), bytes, 1_000, 1);
     }
 
-    private static SliceBatch batch(DatasetContract contract, RangeContext context, byte[] bytes, int capacity) {
-        SliceBatch batch = new SliceBatch(context, bytes, contract.columns().size(), capacity, 1);
+    /** The rows of a range, the first of which has a number. */
+public static SliceBatch numbered(DatasetContract contract, List<String> header, byte[] bytes, int capacity, long firstRow) {
+return batch(contract, context(contract, header, TIME), bytes, capacity, firstRow);
+}
+
+private static SliceBatch batch(DatasetContract contract, RangeContext context, byte[] bytes, int capacity, long firstRow) {
+        SliceBatch batch = new SliceBatch(context, bytes, contract.columns().size(), capacity, firstRow);
         new CsvParser(contract.csv(), context.columnOfField(), 2).parse(batch, 0, bytes.length, true);
         batch.markLast();
         return batch;

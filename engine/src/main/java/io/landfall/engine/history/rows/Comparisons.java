@@ -1,0 +1,153 @@
+package io.landfall.engine.history.rows;
+
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.engine.history.VersionRows.By;
+import io.landfall.engine.history.VersionRows.Shared;
+import io.landfall.engine.history.rows.HashJoin.Paired;
+import io.landfall.engine.history.rows.HashJoin.Side;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** Finds the pairs between versions. Results are cached, since each answer to a question is tried. */
+final class Comparisons {
+    /** So many rows at each end of a version are its sample. */
+    static final int SAMPLED_ROWS = 10_000;
+
+    /** A row may be a run of its own in each of three sets. */
+    private static final int MAX_BYTES_PER_PAIR = 48;
+
+    private final RowShape shape;
+    private final StoredBlocks blocks;
+    private final HashJoin join;
+    private final Recent<Subject, Shared> known;
+
+    private record Subject(FileRef mine, String other, FileRef theirs, By by) {
+        Subject(Version version, Version other, By by) {
+            this(version.stored().file(), other.id(), other.stored().file(), by);
+        }
+    }
+
+    Comparisons(RowShape shape, StoredBlocks blocks, long memory) {
+        this.shape = shape;
+        this.blocks = blocks;
+        this.join = new HashJoin(memory);
+        this.known = new Recent<>(memory / 2);
+    }
+
+    /** The pairs with each of the others, in their order. */
+    List<Shared> of(Version version, List<Version> others, By by) throws IOException {
+        Map<String, Shared> results = new HashMap<>();
+        List<Version> open = new ArrayList<>();
+        for (Version other : others) {
+            if (shape.mayPair(version, other, by)) {
+                known.get(new Subject(version, other, by))
+                        .ifPresentOrElse(shared -> results.put(other.id(), shared), () -> open.add(other));
+            }
+        }
+        List<Version> ordered = blocks.byPart(open);
+        List<Shared> fresh = ordered.isEmpty() ? List.of() : compare(version, ordered, by);
+        for (int i = 0; i < ordered.size(); i++) {
+            Version other = ordered.get(i);
+            Shared shared = fresh.get(i);
+            if (blocks.damage(version.stored()).isEmpty() && blocks.damage(other.stored()).isEmpty()) {
+                results.put(other.id(), shared);
+                known.put(new Subject(version, other, by), shared, MAX_BYTES_PER_PAIR * shared.mine().size());
+            }
+        }
+        return others.stream()
+                .map(other -> results.getOrDefault(other.id(), new Shared(other.id(), RowSet.NONE, RowSet.NONE, RowSet.NONE, false)))
+                .toList();
+    }
+
+    private List<Shared> compare(Version version, List<Version> others, By by) throws IOException {
+        Function<Block, RowHashes> hashes = block -> shape.hashes(block, by);
+        List<Paired> pairs = join.pair(
+                side(version, RowSet.ALL, hashes),
+                others.stream().map(other -> side(other, RowSet.ALL, hashes)).toList(),
+                by == By.VALUES);
+        List<RowSet> theirs = pairs.stream().map(paired -> paired.theirs().rows()).toList();
+        boolean isAny = theirs.stream().anyMatch(rows -> !rows.isEmpty());
+        List<Paired> equal = by == By.KEY && isAny ? equal(version, others, theirs) : pairs;
+        // A date that is not compared does not make equal rows a repetition.
+        RowSet dated = isAny && (by == By.KEY || shape.pairsShareTime(by)) ? dated(version) : RowSet.NONE;
+        List<Shared> all = new ArrayList<>();
+        for (int i = 0; i < others.size(); i++) {
+            RowSet mine = pairs.get(i).mine().rows();
+            all.add(new Shared(others.get(i).id(), mine, theirs.get(i),
+                    by == By.KEY ? equal.get(i).mine().rows() : mine, !mine.intersect(dated).isEmpty()));
+        }
+        return all;
+    }
+
+    private List<Paired> equal(Version version, List<Version> others, List<RowSet> theirs) throws IOException {
+        Function<Block, RowHashes> hashes = block -> shape.addValues(block, shape.hashes(block, By.KEY), false);
+        return join.pair(
+                side(version, RowSet.ALL, hashes),
+                IntStream.range(0, others.size()).mapToObj(i -> side(others.get(i), theirs.get(i), hashes)).toList(),
+                false);
+    }
+
+    private RowSet dated(Version version) throws IOException {
+        RowSummary summary = blocks.summary(version.stored());
+        return summary.hasUndatedRows() ? within(version, summary.times()) : RowSet.ALL;
+    }
+
+    RowSet within(Version version, Bounds span) throws IOException {
+        if (blocks.knownSummary(version.stored()).filter(summary -> !summary.times().overlaps(span)).isPresent()) {
+            return RowSet.NONE;
+        }
+        Positions rows = new Positions();
+        blocks.each(version.stored(), block -> {
+            long[] times = shape.times(block);
+            long[] numbers = block.rowNumbers();
+            for (int i = 0; i < times.length; i++) {
+                if (times[i] >= span.first() && times[i] <= span.last()) {
+                    rows.add(Math.toIntExact(numbers[i]));
+                }
+            }
+        });
+        return rows.rows();
+    }
+
+    RowSet repeatedKeys(Version version, boolean firstCounts) throws IOException {
+        if (blocks.summary(version.stored()).keys().map(RowSummary.Keys::distinct).orElse(true)) {
+            return RowSet.NONE;
+        }
+        return join.repeated(side(version, RowSet.ALL, block -> shape.hashes(block, By.KEY)), firstCounts).rows();
+    }
+
+    /** Those of the others of whose first or last rows a version has any. It reads the version only once. */
+    List<Version> sharingSamples(Version version, List<Version> others) throws IOException {
+        Side samples = new Side(2L * SAMPLED_ROWS * others.size(), consumer -> {
+            for (int i = 0; i < others.size(); i++) {
+                long index = i;
+                long tail = others.get(i).stored().rows() - SAMPLED_ROWS;
+                AtomicLong seen = new AtomicLong();
+                blocks.each(others.get(i).stored(), block -> {
+                    long first = seen.getAndAdd(block.size());
+                    Block ends = block.where(row -> first + row < SAMPLED_ROWS || first + row >= tail);
+                    if (ends.size() > 0) {
+                        consumer.accept(shape.hashes(ends, By.VALUES), LongStream.generate(() -> index).limit(ends.size()).toArray());
+                    }
+                });
+            }
+        });
+        return join.pair(samples, side(version, RowSet.ALL, block -> shape.hashes(block, By.VALUES)), false)
+                .mine().bits().stream().mapToObj(others::get).toList();
+    }
+
+    private Side side(Version version, RowSet rows, Function<Block, RowHashes> hashes) {
+        return new Side(
+                Math.min(rows.size(), version.stored().rows()),
+                consumer -> blocks.each(version.stored(), rows, block -> consumer.accept(hashes.apply(block), block.rowNumbers())));
+    }
+}

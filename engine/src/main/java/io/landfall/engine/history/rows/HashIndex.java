@@ -1,0 +1,67 @@
+package io.landfall.engine.history.rows;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.WeakHashMap;
+
+/** Says which versions may have a row's hash, in eight bytes a row. All indexes of a process share one limit. */
+final class HashIndex {
+    private static final int BUCKET_BITS = 17;
+    private static final int BYTES_PER_ROW = 10;
+    /** The rows of each index that is still in use. */
+    private static final Map<HashIndex, Long> SIZES = new WeakHashMap<>();
+
+    /** Each begins with its number of entries. An entry has 32 further bits of the hash, and the number of a version. */
+    private final long[][] buckets = new long[1 << BUCKET_BITS][];
+
+    /** Returns whether there is room for so many more rows, and takes it. */
+    boolean reserve(long rows, long memory) {
+        synchronized (SIZES) {
+            boolean fits = (rows + SIZES.values().stream().mapToLong(Long::longValue).sum()) * BYTES_PER_ROW <= memory;
+            SIZES.merge(this, fits ? rows : 0, Long::sum);
+            return fits;
+        }
+    }
+
+    void release() {
+        synchronized (SIZES) {
+            SIZES.remove(this);
+        }
+    }
+
+    void add(RowHashes hashes, int version) {
+        for (int row = 0; row < hashes.high.length; row++) {
+            if (!hashes.unpaired[row]) {
+                add(bucket(hashes.high[row]), (hashes.high[row] << Integer.SIZE) | version);
+            }
+        }
+    }
+
+    private void add(int index, long entry) {
+        long[] bucket = buckets[index] == null ? new long[2] : buckets[index];
+        int count = (int) bucket[0];
+        if (count == 0 || bucket[count] != entry) {
+            bucket = count + 1 < bucket.length ? bucket : Arrays.copyOf(bucket, count + count / 4 + 4);
+            bucket[count + 1] = entry;
+            bucket[0]++;
+            buckets[index] = bucket;
+        }
+    }
+
+    void find(RowHashes hashes, BitSet versions) {
+        for (int row = 0; row < hashes.high.length; row++) {
+            long[] bucket = buckets[bucket(hashes.high[row])];
+            int wanted = (int) hashes.high[row];
+            for (int i = 1; bucket != null && i <= bucket[0]; i++) {
+                if ((int) (bucket[i] >>> Integer.SIZE) == wanted) {
+                    versions.set((int) bucket[i]);
+                }
+            }
+        }
+    }
+
+    private static int bucket(long hash) {
+        return (int) (hash >>> (Long.SIZE - BUCKET_BITS));
+    }
+}

@@ -1,0 +1,29 @@
+package io.landfall.engine.history.rows;
+
+import io.landfall.contract.internal.history.Version;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A version with one generation of its rows. While it is corrected or processed again, it is listed with both. */
+final class Listed {
+    static final Comparator<Version> LATEST_FIRST = Comparator.comparing((Version version) -> version.stored().sealedAt())
+            .thenComparing(Version::id)
+            .thenComparing(version -> version.stored().file().key())
+            .reversed();
+
+    final Version version;
+
+    Listed(Version version) {
+        this.version = version;
+    }
+
+    boolean hasRowsOf(Version other) {
+        return version.stored().file().equals(other.stored().file());
+    }
+
+    /** The version as it is now, if it is wanted with these rows. */
+    Optional<Version> among(Function<String, Optional<Version>> wanted) {
+        return wanted.apply(version.id()).filter(this::hasRowsOf);
+    }
+}

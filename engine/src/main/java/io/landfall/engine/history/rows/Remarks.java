@@ -1,0 +1,62 @@
+package io.landfall.engine.history.rows;
+
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Collects where the comparison of a version was incomplete. */
+final class Remarks {
+    private static final int MAX_NAMED_FILES = 5;
+
+    private final StoredBlocks blocks;
+    private final Map<FileRef, Map<String, String>> unreadable = new HashMap<>();
+    private final Set<FileRef> sampled = new HashSet<>();
+
+    Remarks(StoredBlocks blocks) {
+        this.blocks = blocks;
+    }
+
+    /** Notes those of the others that could not be read. The file of another sender is not named. */
+    void checkRead(Version version, List<Version> others) {
+        for (Version other : others) {
+            blocks.damage(other.stored()).ifPresent(reason ->
+                    unreadable.computeIfAbsent(version.stored().file(), any -> new TreeMap<>())
+                            .put(version.sender().equals(other.sender()) ? other.name() : other.id(), reason));
+        }
+    }
+
+    void sampled(Version version) {
+        sampled.add(version.stored().file());
+    }
+
+    List<Message> of(Version version) {
+        checkRead(version, List.of(version));
+        List<Message> notes = new ArrayList<>();
+        Map<String, String> reasons = unreadable.getOrDefault(version.stored().file(), Map.of());
+        reasons.forEach((file, reason) -> {
+            if (notes.size() < MAX_NAMED_FILES) {
+                notes.add(Message.of("search.unreadable").with("file", file).with("reason", reason));
+            }
+        });
+        if (reasons.size() > MAX_NAMED_FILES) {
+            notes.add(Message.of("search.more-unreadable").with("count", reasons.size() - MAX_NAMED_FILES));
+        }
+        if (sampled.contains(version.stored().file())) {
+            notes.add(Message.of("search.sampled").with("rows", Comparisons.SAMPLED_ROWS));
+        }
+        return notes;
+    }
+
+    void clear() {
+        unreadable.clear();
+        sampled.clear();
+    }
+}

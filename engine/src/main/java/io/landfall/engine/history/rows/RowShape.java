@@ -1,0 +1,184 @@
+package io.landfall.engine.history.rows;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.engine.history.Rules;
+import io.landfall.engine.history.VersionRows.By;
+import io.landfall.engine.validation.TypedBatch;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** How a contract sees stored rows: their types, key, compared values, time and sums. */
+public final class RowShape {
+    private static final Retyping DERIVED = new Retyping(new ColumnType.Text(), ZoneOffset.UTC, false);
+    private static final Retyping DERIVED_KEY = new Retyping(new ColumnType.Text(), ZoneOffset.UTC, true);
+    private static final long YEAR_SEED = RowHashes.mix(-1);
+
+    private final Rules rules;
+    private final DatasetContract contract;
+    private final Map<String, Retyping> declared = new LinkedHashMap<>();
+    private final List<String> names;
+    private final List<String> compared;
+    private final List<Measure> sums;
+    private final Optional<String> time;
+
+    public RowShape(Rules rules) {
+        this.rules = rules;
+        this.contract = rules.contract();
+        TotalRules totals = TotalRules.of(contract);
+        for (Column column : contract.columns()) {
+            ZoneId zone = CellType.of(column.type()).hasDate() ? totals.zoneOf(column.name()) : ZoneOffset.UTC;
+            declared.put(column.name(), new Retyping(column.type(), zone, rules.key().contains(column.name())));
+        }
+        Set<String> added = new HashSet<>(contract.reading().fromSheet());
+        added.addAll(contract.senders().columns());
+        contract.series().flatMap(SeriesRules::dateColumn).ifPresent(added::add);
+        rules.key().forEach(added::remove);
+        this.names = List.copyOf(declared.keySet());
+        this.compared = Stream.concat(names.stream(), rules.key().stream()).distinct().filter(name -> !added.contains(name)).toList();
+        this.sums = totals.measures().stream().filter(measure -> measure.summary() == Measure.Summary.SUM).toList();
+        this.time = totals.time();
+    }
+
+    Rules rules() {
+        return rules;
+    }
+
+    List<Measure> sums() {
+        return sums;
+    }
+
+    List<String> compared() {
+        return compared;
+    }
+
+    CellType type(String column) {
+        return retyping(column).type();
+    }
+
+    private Retyping retyping(String column) {
+        return declared.getOrDefault(column, rules.key().contains(column) ? DERIVED_KEY : DERIVED);
+    }
+
+    /** Whether the rows of a pair have the same time. */
+    boolean pairsShareTime(By by) {
+        return time.isPresent() && (by == By.KEY ? rules.key() : compared).contains(time.get());
+    }
+
+    /** Where keys hold for a year and rows have no time, the dates of the versions give the years. */
+    boolean mayPair(Version one, Version other, By by) {
+        return by == By.VALUES
+                || (!rules.key().isEmpty()
+                        && (!isKeyPerYear() || time.isPresent() || rules.day(one).getYear() == rules.day(other).getYear()));
+    }
+
+    private boolean isKeyPerYear() {
+        return contract.series().filter(series -> series.keyScope() == SeriesRules.KeyScope.YEAR).isPresent();
+    }
+
+    Block block(TypedBatch batch) {
+        return new Block(batch.selected(), declared.keySet(),
+                name -> Cells.of(type(name), batch.column(names.indexOf(name)), batch.selection(), batch.selected()));
+    }
+
+    Cells cells(Block block, String column) {
+        return retyping(column).apply(block.column(column));
+    }
+
+    /** The local time of each row, or {@link Micros#NONE}. */
+    long[] times(Block block) {
+        return times(block, time.orElse(""));
+    }
+
+    long[] times(Block block, String column) {
+        if (type(column).hasDate()) {
+            return retyping(column).times(block.column(column));
+        }
+        Cells derived = block.column(column);
+        return derived.type.hasDate()
+                ? Micros.local(derived, TotalRules.of(contract).zoneOf(column))
+                : Micros.local(Cells.absent(block.size()), ZoneOffset.UTC);
+    }
+
+    RowHashes hashes(Block block, By by) {
+        RowHashes hashes = new RowHashes(block.size());
+        return by == By.KEY ? addKey(block, hashes) : addValues(block, hashes, false);
+    }
+
+    RowHashes hashes(Block block, List<String> columns) {
+        RowHashes hashes = new RowHashes(block.size());
+        columns.forEach(name -> hashes.add(name, cells(block, name), false));
+        return hashes;
+    }
+
+    /** A hash of each value. Columns that SQL leaves out must not make all rows alike, so the whole row stands for them. */
+long[] likeness(Block block, String column) {
+boolean isLeftOut = contract.sql().isPresent() && !block.names().contains(column);
+return (isLeftOut ? hashes(block, By.VALUES) : hashes(block, List.of(column))).high;
+}
+
+private RowHashes addKey(Block block, RowHashes hashes) {
+        rules.key().forEach(name -> hashes.add(name, cells(block, name), true));
+        if (isKeyPerYear()) {
+            long[] times = times(block);
+            for (int row = 0; row < times.length; row++) {
+                hashes.add(row, YEAR_SEED, Micros.month(times[row]) / 100);
+            }
+        }
+        return hashes;
+    }
+
+    /**
+     * Adds the compared values. What SQL derives may depend on the other rows of the file, so it counts only on demand, or if it
+     * stands in place of declared columns.
+     */
+    RowHashes addValues(Block block, RowHashes hashes, boolean withDerived) {
+        compared.forEach(name -> hashes.add(name, cells(block, name), false));
+        if (contract.sql().isPresent() && (withDerived || !block.names().containsAll(compared))) {
+            for (String name : block.names()) {
+                if (!declared.containsKey(name) && !compared.contains(name)) {
+                    hashes.add(name, block.column(name), false);
+                }
+            }
+        }
+        return hashes;
+    }
+
+    /** A number for each key. Equal keys have equal numbers, and keys that count up have growing ones, also within a text. */
+    long[] keyNumbers(Block block) {
+        if (pairsShareTime(By.KEY)) {
+            return times(block);
+        }
+        long[] numbers = new long[block.size()];
+        for (String name : rules.key()) {
+            Cells cells = cells(block, name);
+            for (int row = 0; row < numbers.length; row++) {
+                numbers[row] += cells.missing[row] ? 0 : number(cells, row);
+            }
+        }
+        return numbers;
+    }
+
+    private static long number(Cells cells, int row) {
+        if (!cells.isText(row)) {
+            return cells.type.kind() == CellType.Kind.DOUBLE ? (long) Double.longBitsToDouble(cells.numbers[row]) : cells.numbers[row];
+        }
+        long digits = 0;
+        for (byte next : cells.bytes(row)) {
+            digits = next >= '0' && next <= '9' ? 10 * digits + next - '0' : digits;
+        }
+        return digits;
+    }
+}

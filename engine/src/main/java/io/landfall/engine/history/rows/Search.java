@@ -1,0 +1,153 @@
+package io.landfall.engine.history.rows;
+
+import io.landfall.contract.internal.history.Version;
+import io.landfall.engine.history.VersionRows.By;
+import io.landfall.engine.history.VersionRows.Shared;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Knows the versions of a dataset, and finds those that share rows with one. */
+final class Search {
+    /** Two versions without a key are compared by a sample first if both have more rows. */
+    private static final long MAX_UNSAMPLED_ROWS = 1_000_000;
+    /** So many of the latest versions are tried before a search with a limit. */
+    private static final int MAX_TRIED = 64;
+
+    private final RowShape shape;
+    private final StoredBlocks blocks;
+    private final Comparisons comparisons;
+    private final Remarks remarks;
+    private final long memory;
+    private final Map<String, List<Listed>> byId = new HashMap<>();
+    /** These two are filled at the first search; many datasets have none. */
+    private final Map<By, Candidates> candidates = new EnumMap<>(By.class);
+
+    private final Map<Version, Listed> latestFirst = new TreeMap<>(Listed.LATEST_FIRST);
+
+    Search(RowShape shape, StoredBlocks blocks, Comparisons comparisons, Remarks remarks, long memory) {
+        this.shape = shape;
+        this.blocks = blocks;
+        this.comparisons = comparisons;
+        this.remarks = remarks;
+        this.memory = memory;
+    }
+
+    /** Lists a version beside the other rows that it has or had. */
+    void add(Version version) {
+        List<Listed> known = byId.computeIfAbsent(version.id(), any -> new ArrayList<>(1));
+        for (Listed listed : known) {
+            if (listed.hasRowsOf(version)) {
+                if (isUpToDate(listed.version, version)) {
+                    return;
+                }
+                remove(version.id(), listed::equals);
+                add(version);
+                return;
+            }
+        }
+        Listed listed = new Listed(version);
+        known.add(listed);
+        if (!candidates.isEmpty()) {
+            latestFirst.put(version, listed);
+            candidates.values().forEach(each -> each.add(listed));
+        }
+    }
+
+    private static boolean isUpToDate(Version listed, Version now) {
+        return listed.facts().span().equals(now.facts().span()) && listed.stored().sealedAt().equals(now.stored().sealedAt());
+    }
+
+    void remove(String id, Predicate<Listed> gone) {
+        List<Listed> known = byId.getOrDefault(id, List.of());
+        for (int i = known.size() - 1; i >= 0; i--) {
+            if (gone.test(known.get(i))) {
+                Listed listed = known.remove(i);
+                latestFirst.remove(listed.version);
+                candidates.values().forEach(each -> each.remove(listed));
+            }
+        }
+        if (known.isEmpty()) {
+            byId.remove(id);
+        }
+    }
+
+    private Candidates candidates(By by) {
+        return candidates.computeIfAbsent(by, any -> {
+            Candidates all = new Candidates(by, shape, blocks, memory);
+            byId.values().stream().flatMap(List::stream).forEach(listed -> {
+                latestFirst.put(listed.version, listed);
+                all.add(listed);
+            });
+            return all;
+        });
+    }
+
+    List<Shared> find(Version version, By by, Function<String, Optional<Version>> among, int limit) throws IOException {
+        Function<String, Optional<Version>> others = id -> id.equals(version.id()) ? Optional.empty() : among.apply(id);
+        Candidates all = candidates(by);
+        if (version.stored().rows() == 0
+                || (blocks.knownSummary(version.stored()).isEmpty()
+                        && latestFirst.values().stream().allMatch(listed -> listed.among(others).isEmpty()))) {
+            return List.of();
+        }
+        List<Shared> found = limit < MAX_TRIED ? amongLatest(version, by, others, limit) : List.of();
+        if (found.size() == limit) {
+            return found;
+        }
+        List<Version> open = all.of(version, others);
+        open.sort(Listed.LATEST_FIRST);
+        sample(version, open);
+        found = new ArrayList<>();
+        for (int from = 0; from < open.size() && found.size() < limit; ) {
+            int to = from + Math.min(open.size() - from, limit - found.size());
+            found.addAll(sharing(version, open.subList(from, to), by));
+            from = to;
+        }
+        return found;
+    }
+
+    /** Where keys are numbers of lines, all versions share some. The latest ones then reach the limit. */
+    private List<Shared> amongLatest(Version version, By by, Function<String, Optional<Version>> among, int limit) throws IOException {
+        List<Shared> found = new ArrayList<>();
+        for (Listed listed : latestFirst.values().stream().limit(MAX_TRIED).toList()) {
+            Optional<Version> other = listed.among(among);
+            if (other.isPresent()
+                    && (!candidates(by).mayShare(version, other.get())
+                            || !found.addAll(sharing(version, List.of(other.get()), by))
+                            || found.size() == limit)) {
+                break;
+            }
+        }
+        return found;
+    }
+
+    private List<Shared> sharing(Version version, List<Version> others, By by) throws IOException {
+        List<Shared> all = comparisons.of(version, others, by);
+        remarks.checkRead(version, others);
+        return all.stream().filter(shared -> !shared.mine().isEmpty()).toList();
+    }
+
+    private void sample(Version version, List<Version> others) throws IOException {
+        if (shape.rules().key().isEmpty() && maySample(version)) {
+            List<Version> large = new ArrayList<>(others.stream().filter(Search::maySample).toList());
+            large.removeAll(comparisons.sharingSamples(version, large));
+            remarks.checkRead(version, large);
+            if (others.removeAll(large)) {
+                remarks.sampled(version);
+            }
+        }
+    }
+
+    /** An answer must end the same rows from either side, which a sample does not ensure. */
+    private static boolean maySample(Version version) {
+        return version.stored().rows() > MAX_UNSAMPLED_ROWS && version.decision().links().isEmpty();
+    }
+}

@@ -1,0 +1,182 @@
+package io.landfall.engine.history.rows;
+
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.history.Version.Stored;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Part;
+import io.landfall.engine.hdfs.Hdfs;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Reads the rows of generations. One whose parts are missing or damaged has no rows until the next change. */
+final class StoredBlocks {
+    /** Larger parts are streamed, unless files share them. */
+    private static final long MAX_KEPT_CELLS = 200_000;
+
+    private static final int BYTES_PER_ENTRY = 400;
+
+    private final Hdfs hdfs;
+    private final RowShape shape;
+    private final Map<String, List<Part>> arriving = new HashMap<>();
+    private final Map<String, RowSummary> summaries = new HashMap<>();
+    private final Map<String, String> damage = new HashMap<>();
+    private final Recent<String, Map<String, List<Part>>> units;
+    private final Recent<String, Map<String, List<Block>>> decoded;
+
+    StoredBlocks(Hdfs hdfs, RowShape shape, long memory) {
+        this.hdfs = hdfs;
+        this.shape = shape;
+        this.units = new Recent<>(memory / 4);
+        this.decoded = new Recent<>(memory);
+    }
+
+    void arriving(LedgerEntry entry, Optional<RowSummary> summary) {
+        String key = entry.file().key();
+        arriving.put(key, entry.parts(Part.Kind.CURATED));
+        summary.filter(made -> made.contract().equals(shape.rules().contract().sha256()) && made.rows() == entry.rows().stored())
+                .ifPresent(made -> summaries.put(key, made));
+    }
+
+    /** Drops what was read of a generation. */
+    void forget(Stored stored) {
+        arriving.remove(stored.file().key());
+        summaries.remove(stored.file().key());
+        decoded.clear();
+    }
+
+    /** Damaged parts may have been restored. */
+    void retry() {
+        damage.clear();
+    }
+
+    /** Why the rows of a generation could not be read. */
+    Optional<String> damage(Stored stored) {
+        return damage.isEmpty() ? Optional.empty() : Optional.ofNullable(damage.get(stored.file().key()));
+    }
+
+    Optional<RowSummary> knownSummary(Stored stored) {
+        return Optional.ofNullable(summaries.get(stored.file().key()));
+    }
+
+    RowSummary summary(Stored stored) throws IOException {
+        RowSummary summary = summaries.get(stored.file().key());
+        if (summary == null) {
+            SummariseRows rows = new SummariseRows(shape);
+            each(stored, rows::add);
+            if (damage(stored).isPresent()) {
+                return new SummariseRows(shape).summary();
+            }
+            summary = rows.summary();
+            summaries.put(stored.file().key(), summary);
+        }
+        return summary;
+    }
+
+    /** Orders versions so that those of a shared part follow each other. */
+    List<Version> byPart(Collection<Version> versions) throws IOException {
+        List<Version> ordered = new ArrayList<>(versions);
+        if (ordered.size() > 2) {
+            ordered.sort(Comparator.comparing(version -> version.stored().unit()));
+            Map<String, String> paths = new HashMap<>();
+            for (Version version : ordered) {
+                List<Part> parts = UnitRef.isOfMany(version.stored().unit()) ? parts(version.stored()) : List.of();
+                paths.put(version.id(), parts.isEmpty() ? "" : parts.get(0).path());
+            }
+            ordered.sort(Comparator.comparing(version -> paths.getOrDefault(version.id(), "")));
+        }
+        return ordered;
+    }
+
+    void each(Stored stored, RowSet rows, Consumer<Block> consumer) throws IOException {
+        if (rows.equals(RowSet.ALL)) {
+            each(stored, consumer);
+        } else if (!rows.isEmpty()) {
+            each(stored, block -> {
+                long[] numbers = block.rowNumbers();
+                Block some = block.where(row -> rows.contains(numbers[row]));
+                if (some.size() > 0) {
+                    consumer.accept(some);
+                }
+            });
+        }
+    }
+
+    /** The order is always the same. After SQL it need not be that of the row numbers. */
+    void each(Stored stored, Consumer<Block> consumer) throws IOException {
+        if (stored.rows() == 0 || damage(stored).isPresent()) {
+            return;
+        }
+        try {
+            for (Part part : parts(stored)) {
+                each(part, stored.file().key(), consumer);
+            }
+        } catch (DamagedPartException e) {
+            damage.put(stored.file().key(), String.valueOf(e.getMessage()));
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+    }
+
+    private void each(Part part, String key, Consumer<Block> consumer) throws IOException {
+        Map<String, List<Block>> files = decoded.get(part.path()).orElse(null);
+        if (files == null) {
+            try (PartReader reader = new PartReader(hdfs, part.path())) {
+                if (reader.rows() == part.rows() && reader.cells() > MAX_KEPT_CELLS) {
+                    reader.each(consumer);
+                    return;
+                }
+                files = reader.byFile();
+            }
+            decoded.put(part.path(), files, files.values().stream().flatMap(List::stream).mapToLong(Block::weight).sum());
+        }
+        List<Block> blocks = files.getOrDefault(key, List.of());
+        if (blocks.stream().mapToLong(Block::size).sum() != part.rows()) {
+            throw new DamagedPartException(part.path());
+        }
+        blocks.forEach(consumer);
+    }
+
+    private List<Part> parts(Stored stored) throws IOException {
+        String key = stored.file().key();
+        List<Part> parts = arriving.get(key);
+        UnitRef unit = new UnitRef(stored.file().dataset(), stored.unit());
+        try {
+            parts = parts == null ? partsOf(unit).getOrDefault(key, List.of()) : parts;
+        } catch (UncheckedIOException e) {
+            damage.put(key, String.valueOf(e.getMessage()));
+            return List.of();
+        }
+        if (parts.stream().mapToLong(Part::rows).sum() != stored.rows()) {
+            damage.put(key, Layout.ledger(unit));
+            return List.of();
+        }
+        return parts;
+    }
+
+    private Map<String, List<Part>> partsOf(UnitRef unit) throws IOException {
+        Optional<Map<String, List<Part>>> known = units.get(unit.id());
+        if (known.isPresent()) {
+            return known.get();
+        }
+        Map<String, List<Part>> parts = new HashMap<>();
+        for (LedgerEntry entry : hdfs.ledger().entries(unit).orElse(List.of())) {
+            parts.put(entry.file().key(), entry.parts(Part.Kind.CURATED));
+        }
+        if (!parts.isEmpty()) {
+            units.put(unit.id(), parts, (long) BYTES_PER_ENTRY * parts.size());
+        }
+        return parts;
+    }
+}

@@ -1,0 +1,170 @@
+package io.landfall.engine.history.rows;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.sender.Sender;
+import io.landfall.contract.sender.Senders;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.history.Rules;
+import io.landfall.engine.history.VersionRows;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * The rows of a dataset's versions in their Parquet parts, under one contract. It searches the versions that it {@linkplain #know
+ * knows} or was asked about. A version whose parts are missing or damaged has no pairs and no sums, which the {@link #notes} report.
+ * It writes nothing. Not safe for several threads.
+ */
+public final class StoredVersionRows implements VersionRows {
+    /** A comparison, the indexes and the cached parts may each take this fraction of the heap. */
+    private static final int HEAP_SHARE = 6;
+
+    private static final long MAX_PREVIEWED_VALUES = 1_000_000;
+
+    private final DatasetContract contract;
+    private final RowShape shape;
+    private final StoredBlocks blocks;
+    private final Comparisons comparisons;
+    private final RowEffects effects;
+    private final Remarks remarks;
+    private final Search search;
+
+    public StoredVersionRows(Hdfs hdfs, Rules rules) {
+        this(hdfs, rules, Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+    }
+
+    StoredVersionRows(Hdfs hdfs, Rules rules, long memory) {
+        this.contract = rules.contract();
+        this.shape = new RowShape(rules);
+        this.blocks = new StoredBlocks(hdfs, shape, memory);
+        this.comparisons = new Comparisons(shape, blocks, memory);
+        this.effects = new RowEffects(shape, blocks, memory);
+        this.remarks = new Remarks(blocks);
+        this.search = new Search(shape, blocks, comparisons, remarks, memory);
+    }
+
+    /** Takes the versions of a state, or of a change that was folded into it. It reads nothing, and drops all notes. */
+    public void know(Collection<Version> versions) {
+        for (Version version : versions) {
+            if (version.status() == Decision.Status.ERASED || version.status() == Decision.Status.EXPIRED) {
+                search.remove(version.id(), listed -> true);
+                blocks.forget(version.stored());
+            } else {
+                search.add(version);
+                search.remove(version.id(), listed -> !listed.hasRowsOf(version));
+            }
+        }
+        blocks.retry();
+        remarks.clear();
+    }
+
+    /**
+     * Takes an entry whose ledger file may not exist yet.
+     *
+     * @param summary saves reading its parts, if it was made under this contract
+     */
+    public void arriving(LedgerEntry entry, Optional<RowSummary> summary) {
+        blocks.arriving(entry, summary);
+    }
+
+    /** Empty if no row has a date. */
+    public Optional<Span> span(Version.Stored stored) throws IOException {
+        return contract.overview().time().isEmpty() ? Optional.empty() : blocks.summary(stored).times().span();
+    }
+
+    /** Empty if the columns of {@code landfall.delivery} have no values. */
+    public Optional<Version.DeliveryValues> delivery(Version.Stored stored) throws IOException {
+        return contract.fileRules().delivery().isEmpty()
+                ? Optional.empty()
+                : blocks.summary(stored).delivery().flatMap(new DeliveryColumns(shape)::values);
+    }
+
+    /** Where the comparison of a version was incomplete, since the last {@link #know}. */
+    public List<Message> notes(Version version) {
+        return remarks.of(version);
+    }
+
+    @Override
+    public List<Shared> find(Version version, By by, Function<String, Optional<Version>> among, int limit) throws IOException {
+        search.add(version);
+        return search.find(version, by, among, limit);
+    }
+
+    @Override
+    public Shared compare(Version version, Version other, By by) throws IOException {
+        search.add(version);
+        search.add(other);
+        Shared shared = comparisons.of(version, List.of(other), by).get(0);
+        remarks.checkRead(version, List.of(other));
+        return shared;
+    }
+
+    @Override
+    public RowSet within(Version version, Span span) throws IOException {
+        return comparisons.within(version, Bounds.of(span));
+    }
+
+    @Override
+    public RowSet repeatedKeys(Version version, boolean firstCounts) throws IOException {
+        return comparisons.repeatedKeys(version, firstCounts);
+    }
+
+    @Override
+    public Map<String, Long> marks(Version version) throws IOException {
+        Senders senders = contract.senders();
+        List<String> columns = senders.all().stream().flatMap(sender -> sender.mark().stream()).map(Sender.Mark::column).distinct().toList();
+        Function<List<Optional<String>>, Optional<String>> ofRow = senders.byMarks(columns);
+        Map<String, Long> rows = new TreeMap<>();
+        texts(version, RowSet.ALL, columns, row -> ofRow
+                .apply(row.stream().map(text -> Optional.of(text).filter(any -> !text.isEmpty())).toList())
+                .ifPresent(name -> rows.merge(senders.idOf(name), 1L, Long::sum)));
+        return rows;
+    }
+
+    @Override
+    public Effect effect(List<Selection> ending, List<Selection> beginning) throws IOException {
+        Effect effect = effects.of(ending, beginning);
+        List<Version> damaged = ending.stream().map(Selection::version).filter(old -> blocks.damage(old.stored()).isPresent()).toList();
+        beginning.forEach(selection -> remarks.checkRead(selection.version(), damaged));
+        return effect;
+    }
+
+    /** {@link Preview#NONE} if the two are too large, or can't be read. It shows rows of both, even of two senders. */
+    public Preview preview(Version version, Version earlier) throws IOException {
+        List<String> columns = shape.compared();
+        if ((version.stored().rows() + earlier.stored().rows()) * columns.size() > MAX_PREVIEWED_VALUES) {
+            return Preview.NONE;
+        }
+        Shared equal = compare(version, earlier, By.VALUES);
+        List<List<String>> before = new ArrayList<>();
+        List<List<String>> after = new ArrayList<>();
+        texts(earlier, RowSet.ALL.minus(equal.theirs()), columns, before::add);
+        texts(version, RowSet.ALL.minus(equal.mine()), columns, after::add);
+        if (blocks.damage(version.stored()).isPresent() || blocks.damage(earlier.stored()).isPresent()) {
+            return Preview.NONE;
+        }
+        return Preview.of(columns.stream().map(contract::titleOf).toList(),
+                shape.rules().key().stream().map(columns::indexOf).toList(), before, after);
+    }
+
+    private void texts(Version version, RowSet rows, List<String> columns, Consumer<List<String>> consumer) throws IOException {
+        blocks.each(version.stored(), rows, block -> {
+            List<Cells> cells = columns.stream().map(name -> shape.cells(block, name)).toList();
+            IntStream.range(0, block.size()).forEach(row -> consumer.accept(cells.stream().map(column -> column.text(row)).toList()));
+        });
+    }
+}
