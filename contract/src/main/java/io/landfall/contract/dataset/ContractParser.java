@@ -95,7 +95,7 @@ final class ContractParser {
                 document, problems, properties.value(SendersParser.SENDERS), columns, reading.fromSender());
         OverviewColumns overview = new OverviewParser(
                         document, problems, properties.value(OverviewColumns.PROPERTY), columns)
-                .read(arrival.publish().month().or(() -> series.defaultTime(columns)), report);
+                .read(arrival.publish().month().or(() -> series.defaultTime(columns)), report, series.isSnapshots());
         Optional<SeriesRules> relation =
                 series.read(columns, fileRules, overview.time(), reading.rules().mode());
         if (!problems.none()) {

@@ -28,7 +28,7 @@ final class OverviewParser {
     }
 
     /** Unless it is declared, rows are dated by the column of the monthly workbooks, or else by that of the report. */
-    OverviewColumns read(Optional<String> month, Optional<ReportBinding> report) {
+    OverviewColumns read(Optional<String> month, Optional<ReportBinding> report, boolean isSnapshots) {
         List<Column> times = columns.stream()
                 .filter(column ->
                         column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp)
@@ -41,18 +41,21 @@ final class OverviewParser {
                 list(place.appendProperty("last"), this::number),
                 byNumber("means", weight -> number(weight).orElse("")),
                 byNumber("per", units -> list(units, this::category)));
+        if (!summaries.last().isEmpty() && time.isEmpty() && !isSnapshots) {
+            problems.key(place.appendProperty("last"), "needs a column with dates, which says what is last");
+        }
         List<String> others = Stream.concat(summaries.last().stream(), summaries.means().keySet().stream())
                 .toList();
         return new OverviewColumns(
                 time,
-                Stream.concat(number(place.appendProperty("total")).stream(), sums(others))
+                Stream.concat(number(place.appendProperty("total")).stream(), sums(others, isSnapshots))
                         .distinct()
                         .toList(),
                 category(place.appendProperty("category")),
                 summaries);
     }
 
-    private Stream<String> sums(List<String> others) {
+    private Stream<String> sums(List<String> others, boolean isSnapshots) {
         JsonPointer sums = place.appendProperty("sums");
         List<String> declared = list(sums, this::number);
         others.stream()
@@ -66,7 +69,8 @@ final class OverviewParser {
                 .filter(column -> !others.contains(column.name()))
                 .filter(column -> document.at(sums).isArray()
                         ? declared.contains(column.name())
-                        : SummedHeaders.isSummed(header(column)))
+                        : SummedHeaders.isSummed(header(column))
+                                || (isSnapshots && SummedHeaders.isStock(header(column))))
                 .sorted(Comparator.comparingInt((Column column) -> SummedHeaders.rank(header(column)))
                         .thenComparingInt(column -> column.title().length()))
                 .map(Column::name);

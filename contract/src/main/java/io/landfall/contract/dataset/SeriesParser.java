@@ -24,6 +24,10 @@ final class SeriesParser {
         this.place = properties.value(SeriesRules.PROPERTY);
     }
 
+    boolean isSnapshots() {
+        return !document.at(place).isMissingNode() && kind() == Kind.SNAPSHOTS;
+    }
+
     /** The name of the column that takes the date of the file. */
     Optional<String> dateColumn() {
         return document.text(at("dateColumn"));

@@ -23,6 +23,8 @@ public final class SummedHeaders {
             words("price|tariff|reading|balance|stock|temperature|pressure|speed|id|code|no|nr|number|cent(er|re)"
                     + "|цена|тариф|показани[ея]|остаток|сальдо|температура|давление|скорость|код|номер|\\w*preis");
 
+    private static final Pattern STOCK = words("balance|stock|on hand|остаток|остатки|сальдо|bestand");
+
     private static final Pattern CODE = words("id|code|no|nr|number(?! of)|^year|^month|код|номер|п/п|^год|^месяц");
 
     /** These begin an amount or a count, whatever follows. */
@@ -53,6 +55,13 @@ public final class SummedHeaders {
         String words = spaced(header);
         return RATIO.matcher(words).find()
                 || (!SURE.matcher(words).find() && NOT_SUMMED.matcher(words).find());
+    }
+
+    /** Whether it names a stock or a balance, which adds up within one date. */
+    static boolean isStock(String header) {
+        String words = spaced(header);
+        return STOCK.matcher(words).find()
+                && !isNeverSummed(STOCK.matcher(words).replaceAll(""));
     }
 
     /** Whether it names a quantity rather than money. */

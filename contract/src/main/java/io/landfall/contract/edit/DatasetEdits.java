@@ -57,6 +57,12 @@ final class DatasetEdits {
         edit.texts().forEach(editor::column);
         if (edit.set() == Attribute.SUMS && (edit.to().isArray() || !edit.isUnset())) {
             overview.set("sums", ContractEditor.node(edit.texts()));
+            if (overview.path("last") instanceof ArrayNode last) {
+                last.removeIf(name -> edit.texts().contains(name.asText()));
+            }
+            if (overview.path("means") instanceof ObjectNode means) {
+                means.remove(edit.texts());
+            }
             if (!edit.texts().contains(overview.path("total").asText())) {
                 overview.remove("total");
             }
@@ -138,9 +144,7 @@ final class DatasetEdits {
             keepIf(overview, "time", TIMES);
             keepIf(overview, "total", "integer|number");
             keepIf(overview, "category", "string|integer");
-            if (overview.path("sums") instanceof ArrayNode sums) {
-                sums.removeIf(name -> !isColumn(name, "integer|number"));
-            }
+            keepSummaries(overview);
             editor.setProperty(root, OVERVIEW, overview);
         }
         JsonNode report = editor.property(root, REPORT);
@@ -160,6 +164,21 @@ final class DatasetEdits {
                         }
                     });
         }
+    }
+
+    private void keepSummaries(ObjectNode overview) {
+        for (String key : List.of("sums", "last", "means", "per")) {
+            if (overview.path(key) instanceof ArrayNode numbers) {
+                numbers.removeIf(name -> !isColumn(name, "integer|number"));
+            } else if (overview.path(key) instanceof ObjectNode numbers) {
+                numbers.properties()
+                        .removeIf(number -> !isColumn(overview.textNode(number.getKey()), "integer|number"));
+            }
+        }
+        if (overview.path("means") instanceof ObjectNode means) {
+            means.removeIf(weight -> !isColumn(weight, "integer|number"));
+        }
+        overview.path("per").forEach(units -> ((ArrayNode) units).removeIf(name -> !isColumn(name, "string|integer")));
     }
 
     private void keepIf(ObjectNode owner, String role, String types) {

@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The sum of a column for each currency or unit of its rows. Spellings that differ only in case, spaces and points are one unit. */
+/** The sum of a column for each currency or unit of its rows. Spellings that differ only in case, spaces and points are one unit;
+ * a point between digits counts. */
 public record UnitTotals(List<Part> parts) {
     /** A column with more values than there are currencies holds something else. Queries need to read only one more. */
     public static final int MAX_UNITS = 200;
@@ -50,7 +51,7 @@ public record UnitTotals(List<Part> parts) {
         }
         Map<String, Part> parts = new TreeMap<>();
         sums.forEach(sum -> parts.merge(
-                sum.getKey().toLowerCase(Locale.ROOT).replaceAll("[\\h.]", ""),
+                sum.getKey().toLowerCase(Locale.ROOT).replaceAll("\\h|(?<!\\d)\\.|\\.(?!\\d)", ""),
                 new Part(List.of(sum.getKey()), sum.getValue()),
                 Part::plus));
         return new UnitTotals(parts.values().stream()

@@ -96,12 +96,11 @@ public record ReportPlan(String title, String language, List<String> groups, Lis
         }
     }
 
-    /** The column that gives the rows of a dataset's reports their date. */
+    /** The column that gives the rows of a dataset's reports their date: that of all totals, unless the report names one that SQL adds. */
     public static Optional<String> timeOf(DatasetContract contract) {
         return contract.report()
                 .flatMap(report -> report.column("time"))
-                .filter(name -> contract.indexOf(name) < 0
-                        || !(contract.columns().get(contract.indexOf(name)).type() instanceof ColumnType.Time))
+                .filter(name -> contract.indexOf(name) < 0)
                 .or(contract.overview()::time);
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.total;
 
+import io.landfall.contract.message.Message;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
 public record Measure(String column, Summary summary, Optional<String> weight, List<String> per) {
 
     public static final String UNIT_SEPARATOR = ", ";
+
+    /** Of the number 1 in each row. */
+    public static final Measure ROWS = new Measure("", Summary.SUM, Optional.empty(), List.of());
 
     /** Copies the list. */
     public Measure {
@@ -34,5 +38,14 @@ public record Measure(String column, Summary summary, Optional<String> weight, L
     public List<String> columns() {
         return Stream.concat(Stream.concat(Stream.of(column), weight.stream()), per.stream())
                 .toList();
+    }
+
+    /** A column's title with the way it is summarised, unless that is a sum. */
+    public Message title(String title) {
+        return switch (summary) {
+            case LAST -> Message.of("totals.last").with("column", title);
+            case MEAN -> Message.of("totals.mean").with("column", title);
+            case SUM, NONE -> Message.text(title);
+        };
     }
 }

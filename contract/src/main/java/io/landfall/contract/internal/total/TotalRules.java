@@ -91,6 +91,33 @@ public final class TotalRules {
                 .or(() -> measures().stream().map(Measure::column).findFirst());
     }
 
+    /** The total of some rows of one file. If {@link #takesLast}, they must have one time. */
+    public Total total(Measure measure, String sender, Total.Part rows) {
+        return takesLast(measure)
+                ? new Total(measure.summary() == Measure.Summary.MEAN, Map.of(sender, rows))
+                : Total.plain(measure, rows);
+    }
+
+    /** How many decimals of a mean are shown. */
+    public int digitsOfMean(Measure measure) {
+        ColumnType type =
+                contract.columns().get(contract.indexOf(measure.column())).type();
+        if (type instanceof ColumnType.Decimal decimal) {
+            return Math.max(2, decimal.scale());
+        }
+        return type instanceof ColumnType.Int64 ? 2 : 4;
+    }
+
+    /** Whether only each sender's last time counts. */
+    public boolean takesLast(Measure measure) {
+        return isSnapshots() || measure.summary() == Measure.Summary.LAST;
+    }
+
+    /** Whether the contract names the columns of a number's unit. A guessed one with too many values is ignored. */
+    public boolean declaresUnits(Measure measure) {
+        return contract.overview().summaries().per().containsKey(measure.column());
+    }
+
     /** How any column of numbers is summarised. */
     public Measure measure(String column) {
         Summaries declared = contract.overview().summaries();
@@ -114,6 +141,19 @@ public final class TotalRules {
         return contract.overview().sums().contains(column) ? Measure.Summary.SUM : Measure.Summary.NONE;
     }
 
+    /**
+     * Whether a file is a delivery for a period in which it has so many rows. A few rows of another period's file are none, unless
+     * files are meant to span periods.
+     *
+     * @param largest its rows in the period in which it has most
+     */
+    public boolean delivers(long rows, long largest) {
+        return 5 * rows >= largest
+                || contract.series()
+                        .filter(series -> series.kind() != SeriesRules.Kind.ADDITIONS)
+                        .isPresent();
+    }
+
     /** Whether a version may have rows in some days. */
     public boolean touches(Version version, Days days) {
         return isSnapshots()
@@ -123,8 +163,9 @@ public final class TotalRules {
 
     /** Those of some counting versions that a total of some days reads; of snapshots, those of each sender's last day. */
     public List<Version> taken(Collection<Version> counting, Days days) {
-        List<Version> within =
-                counting.stream().filter(version -> touches(version, days)).toList();
+        List<Version> within = counting.stream()
+                .filter(version -> version.stored().rows() > 0 && touches(version, days))
+                .toList();
         if (!isSnapshots()) {
             return within;
         }

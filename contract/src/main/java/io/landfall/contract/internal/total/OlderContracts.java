@@ -1,0 +1,110 @@
+package io.landfall.contract.internal.total;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.ContractSql;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.dataset.PreprocessStep;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.LedgerFiles;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** The contracts that made the rows of a dataset, and whether their values mean the same as today's. Safe for several threads. */
+public final class OlderContracts {
+
+    private final Map<String, Optional<DatasetContract>> known = new ConcurrentHashMap<>();
+
+    /** Reads those of some versions, each only once. One that is not stored can't be compared. */
+    public void read(LedgerFiles files, DatasetContract today, Collection<Version> versions) throws IOException {
+        for (Version version : versions) {
+            String sha256 = version.stored().contract();
+            if (!sha256.equals(today.sha256()) && !known.containsKey(sha256)) {
+                known.put(
+                        sha256,
+                        files.read(Layout.contract(today.dataset(), sha256))
+                                .map(document ->
+                                        ContractReader.read(today.dataset() + ContractReader.SUFFIX, document)));
+            }
+        }
+    }
+
+    /** Whether the contract with a hash gave a column another type, unit or formula. */
+    public boolean differs(String sha256, DatasetContract today, String column) {
+        return find(sha256)
+                .filter(older -> hasOtherFormula(older, today, column) || hasOtherMeaning(older, today, column))
+                .isPresent();
+    }
+
+    /** Whether it converted a column with another factor or offset, so that its values are surely in another unit. */
+    public boolean scalesOtherwise(String sha256, DatasetContract today, String column) {
+        return find(sha256).filter(older -> hasOtherScale(older, today, column)).isPresent();
+    }
+
+    private Optional<DatasetContract> find(String sha256) {
+        return known.getOrDefault(sha256, Optional.empty());
+    }
+
+    private static boolean hasOtherMeaning(DatasetContract older, DatasetContract today, String name) {
+        if (older.indexOf(name) < 0 || today.indexOf(name) < 0) {
+            return false;
+        }
+        Column before = older.columns().get(older.indexOf(name));
+        Column now = today.columns().get(today.indexOf(name));
+        return (before.unit().isPresent()
+                        && now.unit().isPresent()
+                        && !before.unit().equals(now.unit()))
+                || !(now.type() instanceof ColumnType.Text || kind(before).equals(kind(now)));
+    }
+
+    /** Types of one kind hold each other's values. */
+    private static String kind(Column column) {
+        if (column.type() instanceof ColumnType.Timestamp time) {
+            return "Date" + time.zone();
+        }
+        return OverviewColumns.numbers(List.of(column)).isEmpty()
+                ? column.type().getClass().getSimpleName()
+                : "Number";
+    }
+
+    private static boolean hasOtherFormula(DatasetContract older, DatasetContract today, String column) {
+        return hasOtherScale(older, today, column) || !formula(older, column).equals(formula(today, column));
+    }
+
+    private static boolean hasOtherScale(DatasetContract older, DatasetContract today, String column) {
+        return older.indexOf(column) >= 0 && !scale(older, column).equals(scale(today, column));
+    }
+
+    private static List<BigDecimal> scale(DatasetContract contract, String column) {
+        return contract.preprocess().stream()
+                .flatMap(step -> step instanceof PreprocessStep.Scale scale
+                                && scale.column().equals(column)
+                        ? Stream.of(scale.factor(), scale.offset())
+                        : Stream.empty())
+                .map(BigDecimal::stripTrailingZeros)
+                .toList();
+    }
+
+    /** Its term, and the dataset's SQL if that may set it. */
+    private static List<String> formula(DatasetContract contract, String column) {
+        return contract.sql().stream()
+                .flatMap(sql -> Stream.concat(
+                        sql.columns().stream()
+                                .filter(computed -> computed.name().equals(column))
+                                .map(ContractSql.Computed::term),
+                        Stream.of(sql.text()).filter(text -> sql.mayAdd(column))))
+                .map(text -> text.replaceAll("(?m)^\\s*--.*$", "")
+                        .replaceAll("\\s+", " ")
+                        .strip())
+                .toList();
+    }
+}

@@ -1,0 +1,161 @@
+package io.landfall.contract.internal.total;
+
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.Version;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds what outdates a report. Rows that expire never do.
+ *
+ * @param lastDay of the report
+ * @param hasAllFiles whether it was asked for without a choice of files
+ */
+public record Outdating(ReportBasis basis, LocalDate lastDay, boolean hasAllFiles) {
+
+    /** What happened to a file. */
+    public enum Kind {
+        CHANGED,
+        REPLACED,
+        WITHDRAWN,
+        LEFT_OUT,
+        ARRIVED,
+        /** Other rows of it count now. */
+        DISPLACED
+    }
+
+    /** A file by a generation, and the name of the file that replaced it, if one did. */
+    public record Cause(Kind kind, String key, String name, String replacedBy) {}
+
+    /**
+     * The files by which a later change outdates it; none unless its effect touches the report's days.
+     *
+     * @param state has that change in it
+     */
+    public List<Cause> by(Change change, DatasetState state) {
+        if (change.cause().kind() == Change.Kind.EXPIRY
+                || change.effect().slices().stream().noneMatch(this::touches)) {
+            return List.of();
+        }
+        Map<String, Version> before =
+                change.before().stream().collect(Collectors.toMap(Version::id, Function.identity()));
+        List<Version> displaced = change.rows().stream()
+                .flatMap(rows -> state.version(rows.version()).stream())
+                .toList();
+        // Rows without a column of dates belong to the day on which they were processed.
+        boolean takesArrivals = hasAllFiles
+                && (isDated()
+                        || !LocalDate.ofInstant(change.cause().at(), ZoneOffset.UTC)
+                                .isAfter(lastDay));
+        Map<String, Cause> causes = new LinkedHashMap<>();
+        for (Version now : change.versions()) {
+            Optional<Version> old = Optional.ofNullable(before.get(now.id())).filter(Outdating::isAccepted);
+            if (old.isPresent() && (takesArrivals || wasRead(old.get())) && differs(old.get(), now)) {
+                causes.put(now.path(), cause(now, state));
+            } else if (old.isEmpty() && isAccepted(now) && (takesArrivals || wasRead(now))) {
+                causes.putIfAbsent(now.path(), cause(Kind.ARRIVED, now));
+            }
+        }
+        displaced.stream()
+                .filter(version -> takesArrivals || wasRead(version))
+                .forEach(version -> causes.putIfAbsent(version.path(), cause(Kind.DISPLACED, version)));
+        return List.copyOf(causes.values());
+    }
+
+    /** The same for a report of one file or without a number: the files that it has read and that no longer count so, and later ones. */
+    public List<Cause> by(DatasetState state) {
+        Map<String, Cause> causes = new LinkedHashMap<>();
+        Map<String, Integer> read = new TreeMap<>(basis.generations());
+        read.forEach((file, generation) -> changed(state, file, generation)
+                .filter(version -> !basis.unused().contains(file)
+                        || state.versionsAt(version.path()).stream()
+                                .anyMatch(now -> state.counts(now)
+                                        && days().mayHave(now.facts().span())))
+                .ifPresent(version -> causes.put(version.path(), cause(version, state))));
+        if (hasAllFiles && isDated()) {
+            state.counting().stream()
+                    .filter(version -> version.facts().span().isPresent()
+                            && days().mayHave(version.facts().span())
+                            && !wasRead(version))
+                    .forEach(version -> causes.putIfAbsent(version.path(), cause(Kind.ARRIVED, version)));
+        }
+        return List.copyOf(causes.values());
+    }
+
+    private Optional<Version> changed(DatasetState state, String file, int generation) {
+        List<Version> known = Stream.of(
+                        state.version(file + "-g" + generation).stream(),
+                        state
+                                .place(file)
+                                .flatMap(place -> state.version(place.version()))
+                                .filter(this::wasRead)
+                                .stream(),
+                        state.versionsAt(file).stream())
+                .flatMap(Function.identity())
+                .toList();
+        List<Version> read = known.stream().filter(this::wasRead).toList();
+        if (read.isEmpty()) {
+            return known.stream()
+                    .filter(version -> version.status() != Decision.Status.WAITING
+                            && (!version.path().equals(file)
+                                    || version.stored().file().generation() > generation))
+                    .max(Comparator.comparing(state::counts));
+        }
+        return read.stream().filter(version -> !isAccepted(version)).findFirst();
+    }
+
+    private boolean isDated() {
+        return !basis.timeColumn().isEmpty();
+    }
+
+    private Days days() {
+        return Days.of(basis.firstDay(), Optional.of(lastDay));
+    }
+
+    private boolean touches(Effect.Slice slice) {
+        return !isDated()
+                || (slice.span().isPresent()
+                        ? days().mayHave(slice.span())
+                        : basis.firstDay().isEmpty());
+    }
+
+    private boolean wasRead(Version version) {
+        return basis.keys().contains(version.stored().file().key());
+    }
+
+    private static boolean isAccepted(Version version) {
+        return version.status() == Decision.Status.ACCEPTED;
+    }
+
+    private static boolean differs(Version old, Version now) {
+        return !isAccepted(now)
+                || !old.stored().file().equals(now.stored().file())
+                || !old.facts().equals(now.facts());
+    }
+
+    private static Cause cause(Version version, DatasetState state) {
+        Version next = state.version(version.decision().successor()).orElse(version);
+        return switch (version.status()) {
+            case ACCEPTED, EDITED, OVERWRITTEN, EXPIRED -> cause(Kind.CHANGED, next);
+            case REPLACED -> new Cause(Kind.REPLACED, version.stored().file().key(), version.name(), next.name());
+            case WITHDRAWN, ERASED -> cause(Kind.WITHDRAWN, version);
+            case WAITING, LEFT_OUT -> cause(Kind.LEFT_OUT, version);
+        };
+    }
+
+    private static Cause cause(Kind kind, Version version) {
+        return new Cause(kind, version.stored().file().key(), version.name(), "");
+    }
+}

@@ -1,0 +1,18 @@
+package io.landfall.contract.internal.total;
+
+import io.landfall.contract.message.Message;
+
+/** What must stand beside a total. */
+public record Remark(Kind kind, Message text) {
+
+    /** Why a total may mislead. */
+    public enum Kind {
+        AMBER,
+        WAITING,
+        /** A file counts, but the target that was added up lacks it. */
+        LACKING,
+        OTHER_CONTRACT,
+        ABSENT,
+        STALE
+    }
+}

@@ -1,0 +1,92 @@
+package io.landfall.contract.internal.total;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The summary of some rows. A database adds up rows of one file and time, {@link TotalRules#total(Measure, String, Part)} takes each
+ * result, and {@link #plus} combines them in any order.
+ *
+ * @param parts by sender, if only each sender's last time counts
+ */
+public record Total(boolean isMean, Map<String, Part> parts) {
+
+    public static final Total NONE = new Total(false, Map.of());
+
+    private static final int MEAN_DIGITS = 12;
+
+    /** The key of a plain total. No sender has it, not even the unknown one. */
+    private static final String ALL_SENDERS = "\n";
+
+    /**
+     * Rows of one time.
+     *
+     * @param asOf orders the times; its unit is the reader's choice
+     * @param sum of the values; for a mean, of value × weight
+     */
+    public record Part(long asOf, long rows, BigDecimal sum, BigDecimal weight) {
+        private static final Part ZERO = new Part(0, 0, BigDecimal.ZERO, BigDecimal.ZERO);
+
+        private Part plus(Part other) {
+            return new Part(asOf, rows + other.rows, sum.add(other.sum), weight.add(other.weight));
+        }
+
+        private Part merge(Part other) {
+            if (asOf == other.asOf) {
+                return plus(other);
+            }
+            return asOf > other.asOf ? this : other;
+        }
+    }
+
+    /** Of rows that count whatever their time is. */
+    public static Total plain(Measure measure, Part part) {
+        return new Total(measure.summary() == Measure.Summary.MEAN, Map.of(ALL_SENDERS, Part.ZERO.plus(part)));
+    }
+
+    public Total plus(Total other) {
+        Map<String, Part> both = new HashMap<>(parts);
+        other.parts.forEach((sender, part) -> both.merge(sender, part, Part::merge));
+        return new Total(isMean || other.isMean, Collections.unmodifiableMap(both));
+    }
+
+    /** Without a group of the rows that it counts. */
+    public Total minus(Total group) {
+        Part gone = group.whole();
+        return new Total(
+                isMean,
+                Map.of(ALL_SENDERS, whole().plus(new Part(0, -gone.rows, gone.sum.negate(), gone.weight.negate()))));
+    }
+
+    /** What of it counts in a total of more rows: an item that a sender's last snapshot lacks has nothing left. */
+    public Total within(Total all) {
+        Map<String, Part> counted = new HashMap<>(parts);
+        counted.entrySet()
+                .removeIf(part -> all.parts.getOrDefault(part.getKey(), part.getValue()).asOf != part.getValue().asOf);
+        return new Total(isMean, Collections.unmodifiableMap(counted));
+    }
+
+    /** How many rows it counts. */
+    public long rows() {
+        return whole().rows;
+    }
+
+    /** The figure; empty for a mean without weight. */
+    public Optional<BigDecimal> value() {
+        Part whole = whole();
+        if (!isMean) {
+            return Optional.of(whole.sum);
+        }
+        return whole.weight.signum() == 0
+                ? Optional.empty()
+                : Optional.of(whole.sum.divide(whole.weight, MEAN_DIGITS, RoundingMode.HALF_UP));
+    }
+
+    private Part whole() {
+        return parts.values().stream().reduce(Part.ZERO, Part::plus);
+    }
+}
