@@ -1,17 +1,23 @@
 package io.landfall.engine.manifest;
 
-import io.landfall.contract.current.CurrentRows;
+import io.landfall.contract.current.FileOrder;
 import io.landfall.contract.dataset.ContractSql;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.store.ContractStore;
 import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * work again gives the same.
  *
  * @param engine version of the SQL engine
- * @param others files of other datasets whose rows the SQL reads, in the order of {@link CurrentRows#files()}
- * @param sameKeys the rules of those datasets that have one row for each key; missing in manifests of 1.0
+ * @param others files of other datasets whose rows the SQL reads, by {@link FileOrder}
+ * @param sameKeys the rules of those datasets that have one row for each key and no history yet; missing in manifests of 1.0
  */
 public record SqlInputs(String engine, List<OtherFile> others, Optional<Map<String, SameKey>> sameKeys) {
     /** The engine of this version of Landfall. */
@@ -41,8 +47,9 @@ public record SqlInputs(String engine, List<OtherFile> others, Optional<Map<Stri
      *
      * @param key file id and generation
      * @param parts paths of the parts that hold its rows
+     * @param ended those of its rows that did not count, if there were any
      */
-    public record OtherFile(String dataset, String key, List<String> parts) {
+    public record OtherFile(String dataset, String key, List<String> parts, Optional<RowSet> ended) {
         /** Copies the list. */
         public OtherFile {
             parts = List.copyOf(parts);
@@ -54,24 +61,40 @@ public record SqlInputs(String engine, List<OtherFile> others, Optional<Map<Stri
         List<OtherFile> others = new ArrayList<>();
         Map<String, SameKey> sameKeys = new HashMap<>();
         for (String dataset : sql.datasets()) {
-            CurrentRows current = current(dataset, hdfs);
-            current.sameKey().ifPresent(rule -> sameKeys.put(dataset, rule));
-            for (LedgerEntry entry : current.files()) {
-                List<String> parts =
-                        entry.parts(Part.Kind.CURATED).stream().map(Part::path).toList();
-                others.add(new OtherFile(dataset, entry.file().key(), parts));
+            try {
+                History history = History.read(hdfs, dataset);
+                if (history.state().number() == 0) {
+                    sameKey(dataset, hdfs).ifPresent(rule -> sameKeys.put(dataset, rule));
+                }
+                others.addAll(counting(dataset, history));
+            } catch (InvalidContractException e) {
+                // Its current rows are unknown. That fails the file, and not the job.
+                LOG.warn("the contract of {} is not supported, so SQL can't read its rows", dataset, e);
             }
         }
         return new SqlInputs(ENGINE, others, Optional.of(sameKeys));
     }
 
-    /** Without its contract, the current rows of a dataset are unknown. That fails the file, and not the job. */
-    private static CurrentRows current(String dataset, Hdfs hdfs) throws IOException {
-        try {
-            return CurrentRows.of(hdfs, dataset);
-        } catch (InvalidContractException e) {
-            LOG.warn("the contract of {} is not supported, so SQL can't read its rows", dataset, e);
-            return new CurrentRows(List.of(), Optional.empty());
-        }
+    private static List<OtherFile> counting(String dataset, History history) throws IOException {
+        List<Version> versions = history.state().counting();
+        Map<String, LedgerEntry> entries = history.entries(versions);
+        return versions.stream()
+                .sorted(Comparator.comparing(version -> new FileOrder(version.modified(), version.name())))
+                .map(version -> new OtherFile(
+                        dataset,
+                        version.stored().file().key(),
+                        Objects.requireNonNull(entries.get(version.id())).parts(Part.Kind.CURATED).stream()
+                                .map(Part::path)
+                                .toList(),
+                        Optional.of(history.state().ended(version.id())).filter(rows -> !rows.isEmpty())))
+                .toList();
+    }
+
+    private static Optional<SameKey> sameKey(String dataset, Hdfs hdfs) throws IOException {
+        ContractStore contracts = new ContractStore(hdfs);
+        Optional<String> sha256 = contracts.current().map(set -> set.contracts().get(dataset));
+        return sha256.isPresent()
+                ? contracts.contract(dataset, sha256.get()).arrival().publish().sameKey()
+                : Optional.empty();
     }
 }

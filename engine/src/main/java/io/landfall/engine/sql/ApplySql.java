@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractSql;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.Part;
@@ -101,7 +102,7 @@ public final class ApplySql implements AutoCloseable {
                         .with("mistake", answer.mistakes().get(0).withPlace())));
             }
             Files.move(its.resolve(SqlProcess.result(0)), in.resolve(dataset + ".parquet"));
-            tables.put(dataset, new Others(List.of(dataset + ".parquet"), List.of(), Optional.empty()));
+            tables.put(dataset, new Others(List.of(dataset + ".parquet"), List.of(), Optional.empty(), Map.of()));
         }
         FileRef none = new FileRef(contract.dataset(), "0".repeat(16), 1, "");
         SqlRequest request =
@@ -189,7 +190,9 @@ public final class ApplySql implements AutoCloseable {
                     .toList();
             List<String> keys = files.stream().map(OtherFile::key).toList();
             Optional<SameKey> sameKey = file.inputs().sameKeys().map(rules -> rules.get(dataset));
-            others.put(dataset, new Others(copied(store, parts, folder, dataset + "-"), keys, sameKey));
+            Map<String, RowSet> ended = new HashMap<>();
+            files.forEach(other -> other.ended().ifPresent(rows -> ended.put(other.key(), rows)));
+            others.put(dataset, new Others(copied(store, parts, folder, dataset + "-"), keys, sameKey, ended));
         }
         return others;
     }

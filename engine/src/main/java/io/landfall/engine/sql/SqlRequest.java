@@ -2,6 +2,7 @@ package io.landfall.engine.sql;
 
 import io.landfall.contract.dataset.ContractSql;
 import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.layout.FileRef;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,8 @@ record SqlRequest(
      *
      * @param files names of the Parquet files that hold them, in {@link SqlProcess#IN}
      * @param keys the generations whose rows count, from the first file to the last; all if empty
-     * @param sameKey which row of a key is current
+     * @param sameKey which row of a key is current, if the dataset has no history
+     * @param ended the rows that do not count, by generation
      */
-    record Others(List<String> files, List<String> keys, Optional<SameKey> sameKey) {}
+    record Others(List<String> files, List<String> keys, Optional<SameKey> sameKey, Map<String, RowSet> ended) {}
 }

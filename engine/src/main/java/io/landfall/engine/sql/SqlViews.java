@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ContractSql.Check;
 import io.landfall.contract.dataset.ContractSql.Computed;
 import io.landfall.contract.dataset.ContractSql.Place;
 import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.internal.total.RowMasks;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.sql.SqlAnswer.Mistake;
@@ -149,9 +150,29 @@ final class SqlViews implements AutoCloseable {
         }
     }
 
-    private void others(String dataset, Others others) throws SQLException {
+    private void others(String dataset, Others others) throws SQLException, IOException {
         engine.execute("CREATE VIEW \"" + dataset.replace('-', '_')
-                + "\" AS SELECT * EXCLUDE (_file_id, _generation, _row) FROM " + current(others));
+                + "\" AS SELECT * EXCLUDE (_file_id, _generation, _row) FROM " + current(others)
+                + withoutEnded(dataset, others));
+    }
+
+    /** A further condition, with an order, since a join keeps none. */
+    private String withoutEnded(String dataset, Others others) throws SQLException, IOException {
+        if (others.ended().isEmpty()) {
+            return "";
+        }
+        StringBuilder masks = new StringBuilder();
+        others.ended()
+                .forEach((key, rows) ->
+                        RowMasks.of(rows).forEach((word, mask) -> masks.append(key + "," + word + "," + mask + "\n")));
+        Path file =
+                Files.writeString(Files.createTempFile(folder.resolve(SqlProcess.IN), dataset + "-", ".csv"), masks);
+        String table = "\"_ended " + dataset + '"';
+        engine.execute("CREATE TABLE " + table + " AS SELECT * FROM read_csv('" + file
+                + "', header=false, columns={_key: 'TEXT', _word: 'BIGINT', _mask: 'BIGINT'})");
+        return " AND NOT EXISTS (SELECT 1 FROM " + table
+                + " WHERE _key = _file_id || '-g' || _generation AND _word = _row >> 6"
+                + " AND (_mask >> (_row & 63)) & 1 = 1) ORDER BY _file_id, _generation, _row";
     }
 
     /** The current rows of another dataset, as they stand behind {@code FROM}. */

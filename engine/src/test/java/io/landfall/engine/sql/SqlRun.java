@@ -30,6 +30,18 @@ final class SqlRun {
      */
     static SqlRun of(Path folder, Path csv, long rows, ContractSql sql, Map<String, String> parameters)
             throws Exception {
+        return of(folder, csv, rows, sql, parameters, Map.of());
+    }
+
+    /** The same with other datasets. */
+    static SqlRun of(
+            Path folder,
+            Path csv,
+            long rows,
+            ContractSql sql,
+            Map<String, String> parameters,
+            Map<String, SqlRequest.Others> others)
+            throws Exception {
         Path input = Files.createDirectories(folder.resolve(SqlProcess.IN)).resolve("0.parquet");
         execute("COPY (SELECT *, 'f' AS _file_id, 1 AS _generation FROM read_csv('" + csv + "', nullstr='')) TO '"
                 + input + "'");
@@ -43,7 +55,7 @@ final class SqlRun {
                         List.of(1L),
                         rows,
                         parameters,
-                        Map.of(),
+                        others,
                         1L << 30,
                         false));
         if (!answer.mistakes().isEmpty()) {
@@ -52,7 +64,7 @@ final class SqlRun {
         return new SqlRun(folder);
     }
 
-    private static void execute(String sql) throws SQLException {
+    static void execute(String sql) throws SQLException {
         try (Connection duckdb = DriverManager.getConnection("jdbc:duckdb:");
                 Statement statement = duckdb.createStatement()) {
             statement.execute(sql);
