@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -87,7 +88,7 @@ final class DiffReports implements Callable<Integer> {
     private static Provenance made(Path document) throws IOException {
         return Json.read(Files.readAllBytes(beside(document, "json")), ReportRecord.class)
                 .madeFrom()
-                .orElse(new Provenance("", "", "", "", 1, List.of()));
+                .orElse(new Provenance("", "", "", "", 1, List.of(), Optional.empty()));
     }
 
     private static List<String> origins(Provenance before, Provenance after) {

@@ -7,6 +7,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.report.excel.ExcelTemplate;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.job.FilledForm;
+import io.landfall.report.ledger.DatasetFiles;
 import io.landfall.report.query.Extent;
 import io.landfall.report.query.FormQueries;
 import io.landfall.report.query.QueryFailure;
@@ -98,7 +99,13 @@ final class FormTrial {
 
     private ReportSource source(List<LedgerEntry> files) {
         String language = form.file().language();
-        return new ReportSource(form, contract, binding, files, Extent.ALL, language.isEmpty() ? "en" : language);
+        return new ReportSource(
+                form,
+                contract,
+                binding,
+                DatasetFiles.of(contract, files),
+                Extent.ALL,
+                language.isEmpty() ? "en" : language);
     }
 
     private static boolean succeeds(FormQueries queries, String query) {

@@ -5,14 +5,17 @@ import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.form.InvalidFormException;
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
 import io.landfall.report.font.Typeface;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.job.FilledForm;
-import io.landfall.report.ledger.CountingFiles;
+import io.landfall.report.job.OpenForm;
+import io.landfall.report.ledger.DatasetFiles;
+import io.landfall.report.ledger.FollowedDataset;
+import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.outbox.Outbox;
 import io.landfall.report.pdf.LibreOffice;
 import io.landfall.report.pdf.PdfPages;
@@ -170,23 +173,29 @@ final class PreviewForm implements Callable<Integer> {
         DatasetContract contract = dataset.isPresent()
                 ? ReportService.contracts(settings).of(dataset.get())
                 : ReportService.contractsInForce(settings).using(form.name());
-        List<LedgerEntry> sealed = new CountingFiles(files, new org.apache.hadoop.fs.Path(root)).of(contract.dataset());
-        LedgerEntry entry = sealed.stream()
-                .filter(one -> one.file().name().contains(file))
-                .max(Comparator.comparing(LedgerEntry::sealedAt))
-                .orElseThrow(() -> new ReportRefusedException(Message.of("report.preview.no-file")
-                        .with("dataset", contract.dataset())
-                        .with(
-                                "name",
-                                file.isEmpty()
-                                        ? Message.NONE
-                                        : Message.of("report.preview.name").with("name", file))));
+        FollowedDataset followed =
+                new FollowedDataset(new HadoopFiles(files, new org.apache.hadoop.fs.Path(root)), contract.dataset());
+        Optional<Version> newest = followed.read(history -> history.state().counting().stream()
+                .filter(version -> version.name().contains(file))
+                .max(Comparator.comparing(version -> version.stored().sealedAt())));
+        Optional<DatasetFiles> found = newest.isPresent()
+                ? followed.one(contract, newest.get().stored().file())
+                : Optional.empty();
+        DatasetFiles shown = found.orElseThrow(() -> new ReportRefusedException(Message.of("report.preview.no-file")
+                .with("dataset", contract.dataset())
+                .with(
+                        "name",
+                        file.isEmpty()
+                                ? Message.NONE
+                                : Message.of("report.preview.name").with("name", file))));
         ReportBinding declared = contract.report().orElse(CheckForms.NONE);
         return new ReportSource(
                 form,
                 contract,
-                declared.form().equals(form.name()) ? declared : FormCheck.known(form, declared),
-                List.of(entry),
+                declared.form().equals(form.name())
+                        ? OpenForm.binding(form, contract)
+                        : FormCheck.known(form, declared),
+                shown,
                 Extent.ALL,
                 language.or(() -> Optional.of(form.file().language()).filter(text -> !text.isEmpty()))
                         .or(declared::language)

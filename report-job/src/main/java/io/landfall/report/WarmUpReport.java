@@ -10,6 +10,7 @@ import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormFolder;
+import io.landfall.report.ledger.DatasetFiles;
 import io.landfall.report.query.Extent;
 import io.landfall.report.query.FormQueries;
 import io.landfall.report.query.ReportSource;
@@ -97,7 +98,12 @@ final class WarmUpReport {
                 List.of(),
                 Optional.of(binding));
         ReportSource source = new ReportSource(
-                form, contract, binding, List.of(SampleFile.write(session, folder, contract)), Extent.ALL, "en");
+                form,
+                contract,
+                binding,
+                DatasetFiles.of(contract, List.of(SampleFile.write(session, folder, contract))),
+                Extent.ALL,
+                "en");
         FormQueries queries = new FormQueries(session, folder, source);
         try (WordReport report = WordReport.of(source, queries)) {
             report.write(OutputStream.nullOutputStream());

@@ -119,6 +119,6 @@ class TableTotalsTest {
 
         sales.contract(
                 OfficeSales.CONTRACT.replace("category: product", "sums: []").replace("columns: {time: day},", ""));
-        assertThat(sales.report(ALL)).contains("Rows|45", "South|42|93.3").doesNotContain("By month");
+        assertThat(sales.report(ALL)).contains("Rows|45", "South|42|93.3", "By month");
     }
 }

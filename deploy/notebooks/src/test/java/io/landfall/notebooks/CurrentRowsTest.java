@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.FormFolder;
-import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.publish.RandomHistory;
 import io.landfall.publish.RandomHistory.Order;
 import io.landfall.publish.TestingPublisher;
 import io.landfall.publish.server.PostgresServer;
-import io.landfall.report.ledger.CountingFiles;
+import io.landfall.report.ledger.DatasetFiles;
+import io.landfall.report.ledger.FollowedDataset;
+import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.query.Extent;
 import io.landfall.report.query.FormQueries;
 import io.landfall.report.query.ReportSource;
@@ -151,7 +152,7 @@ class CurrentRowsTest {
 
     private FormQueries report(SparkSession spark, DatasetContract contract, Extent extent) throws IOException {
         FileSystem files = root().getFileSystem(spark.sparkContext().hadoopConfiguration());
-        List<LedgerEntry> entries = new CountingFiles(files, root()).all(contract.dataset());
+        DatasetFiles entries = new FollowedDataset(new HadoopFiles(files, root()), contract.dataset()).all(contract);
         FormFolder form = FormFolder.read(folder, "totals");
         return new FormQueries(
                 spark,

@@ -2,11 +2,13 @@ package io.landfall.report.curated;
 
 import static org.apache.spark.sql.functions.col;
 import static org.apache.spark.sql.functions.concat_ws;
+import static org.apache.spark.sql.functions.when;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.report.ledger.SourceFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the valid rows of the files that count, which {@link io.landfall.report.ledger.CountingFiles} finds, with Spark. It opens only parts that a ledger entry names. Of a part that has
+ * Reads the valid rows of the files that count, which {@link io.landfall.report.ledger.FollowedDataset} finds, with Spark. It opens only parts that a ledger entry names. Of a part that has
  * other rows too, it selects those of the files.
  */
 public final class CuratedRows {
@@ -50,12 +52,28 @@ public final class CuratedRows {
 
     private CuratedRows() {}
 
+    /** Gives rows the {@linkplain SourceFile#id ids} of their files, so that a form can join by that column alone. */
+    public static Dataset<Row> withIds(Dataset<Row> rows, List<SourceFile> files) {
+        Object[] shared = files.stream()
+                .filter(file -> !file.id().equals(file.entry().file().fileId()))
+                .map(SourceFile::id)
+                .toArray();
+        return shared.length == 0
+                ? rows
+                : rows.withColumn(FILE_ID, when(key().isin(shared), key()).otherwise(col(FILE_ID)));
+    }
+
+    /** The file id and generation of a stored row. */
+    public static org.apache.spark.sql.Column key() {
+        return concat_ws("-g", col(FILE_ID), col(GENERATION));
+    }
+
     /**
      * The rows of the entries.
      *
      * @param root HDFS root; the paths of parts are relative to it
      * @param schema see {@link #schema}
-     * @param entries entries of one dataset, one a file
+     * @param entries entries of one dataset
      */
     public static Dataset<Row> read(SparkSession spark, Path root, StructType schema, List<LedgerEntry> entries) {
         return read(spark, root, schema, entries, Part.Kind.CURATED);
@@ -77,7 +95,7 @@ public final class CuratedRows {
      * The rows of the entries, with all columns that their parts have.
      *
      * @param root HDFS root; the paths of parts are relative to it
-     * @param entries entries of one dataset, one a file
+     * @param entries entries of one dataset
      */
     public static Dataset<Row> read(SparkSession spark, Path root, List<LedgerEntry> entries) {
         return read(

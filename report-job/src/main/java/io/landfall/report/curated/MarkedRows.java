@@ -6,13 +6,15 @@ import static org.apache.spark.sql.functions.expr;
 import static org.apache.spark.sql.functions.lit;
 import static org.apache.spark.sql.functions.not;
 
-import io.landfall.contract.current.CurrentRows;
-import io.landfall.contract.current.KeyRule;
-import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.total.RowMasks;
+import io.landfall.report.ledger.DatasetFiles;
+import io.landfall.report.ledger.SourceFile;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
@@ -23,46 +25,59 @@ public final class MarkedRows {
     private static final String IS_CURRENT = "_is_current";
 
     private final Dataset<Row> rows;
-    private final Optional<SameKey> rule;
+    private final boolean hasMarks;
 
-    private MarkedRows(Dataset<Row> rows, Optional<SameKey> rule) {
+    private MarkedRows(Dataset<Row> rows, boolean hasMarks) {
         this.rows = rows;
-        this.rule = rule;
+        this.hasMarks = hasMarks;
     }
 
     /**
      * Marks rows.
      *
-     * @param stored all rows of {@link CurrentRows#files()}
+     * @param stored all rows of some files and of their {@linkplain LedgerKeys#contenders contenders}
      */
-    public static MarkedRows of(Dataset<Row> stored, CurrentRows current) {
-        Optional<SameKey> rule =
-                current.sameKey().filter(key -> List.of(stored.columns()).containsAll(key.columns()));
-        if (rule.isEmpty()) {
-            return new MarkedRows(stored, rule);
-        }
-        List<Row> positions = IntStream.range(0, current.files().size())
-                .mapToObj(position ->
-                        RowFactory.create(current.files().get(position).file().fileId(), position))
-                .toList();
-        Dataset<Row> files =
-                stored.sparkSession().createDataFrame(positions, StructType.fromDDL("_id STRING, _position INT"));
-        String isCurrent = new KeyRule(rule.get()).isCurrent(name -> "`" + name + "`", "_position", "_row");
-        Dataset<Row> marked = stored.join(
-                        broadcast(files), col(CuratedRows.FILE_ID).equalTo(col("_id")))
-                .withColumn(IS_CURRENT, expr(isCurrent))
-                .drop("_id", "_position");
-        return new MarkedRows(marked, rule);
+    public static MarkedRows of(Dataset<Row> stored, DatasetFiles files, DatasetContract contract) {
+        Optional<Dataset<Row>> marked =
+                LedgerKeys.mark(stored, files, contract, IS_CURRENT).or(() -> markEnded(stored, files));
+        return new MarkedRows(marked.orElse(stored), marked.isPresent());
     }
 
-    /** The rule that was applied; empty if there is none, or the rows lack its key. */
-    public Optional<SameKey> rule() {
-        return rule;
+    private static Optional<Dataset<Row>> markEnded(Dataset<Row> stored, DatasetFiles files) {
+        List<String> whole = new ArrayList<>();
+        List<Row> masks = new ArrayList<>();
+        for (SourceFile file : files.all()) {
+            String key = file.entry().file().key();
+            if (file.ended().equals(RowSet.ALL)) {
+                whole.add(key);
+            } else {
+                RowMasks.of(file.ended()).forEach((word, mask) -> masks.add(RowFactory.create(key, word, mask)));
+            }
+        }
+        if (whole.isEmpty() && masks.isEmpty()) {
+            return Optional.empty();
+        }
+        Dataset<Row> ended = stored.sparkSession()
+                .createDataFrame(masks, StructType.fromDDL("_ended STRING, _word BIGINT, _mask BIGINT"));
+        return Optional.of(stored.join(
+                        broadcast(ended),
+                        CuratedRows.key().equalTo(col("_ended")).and(expr("_word = shiftright(_row, 6)")),
+                        "left")
+                .withColumn(
+                        IS_CURRENT,
+                        expr("getbit(coalesce(_mask, 0), int(_row & 63)) = 0")
+                                .and(not(CuratedRows.key().isin(whole.toArray()))))
+                .drop("_ended", "_word", "_mask"));
+    }
+
+    /** Whether any row may be replaced. */
+    public boolean hasMarks() {
+        return hasMarks;
     }
 
     /** Filters rows or adds columns. */
     public MarkedRows map(UnaryOperator<Dataset<Row>> step) {
-        return new MarkedRows(step.apply(rows), rule);
+        return new MarkedRows(step.apply(rows), hasMarks);
     }
 
     /** Current and replaced rows. */
@@ -72,11 +87,11 @@ public final class MarkedRows {
 
     /** The rows that count. */
     public Dataset<Row> current() {
-        return rule.isPresent() ? rows.filter(col(IS_CURRENT)).drop(IS_CURRENT) : rows;
+        return hasMarks ? rows.filter(col(IS_CURRENT)).drop(IS_CURRENT) : rows;
     }
 
-    /** The rows whose key a current row has. */
+    /** The rows that have ended. */
     public Dataset<Row> replaced() {
-        return rows.filter(rule.isPresent() ? not(col(IS_CURRENT)) : lit(false)).drop(IS_CURRENT);
+        return rows.filter(hasMarks ? not(col(IS_CURRENT)) : lit(false)).drop(IS_CURRENT);
     }
 }

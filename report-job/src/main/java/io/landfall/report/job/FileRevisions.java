@@ -34,7 +34,7 @@ final class FileRevisions {
         if (file.generation() == 1) {
             return source;
         }
-        String content = source.all().get(0).sha256();
+        String content = source.files().all().get(0).entry().sha256();
         return outbox.records(file).stream()
                 .filter(record -> record.report().file().orElse(file).generation() < file.generation())
                 .max(Comparator.comparingInt(record -> record.report().revision()))

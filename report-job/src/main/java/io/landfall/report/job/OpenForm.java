@@ -13,11 +13,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.hadoop.fs.FileUtil;
 
 /** A form while it is used. A saved one is unpacked into a temporary folder, which closing removes. */
 public final class OpenForm implements AutoCloseable {
+    /** These date their rows as all other totals of the dataset do. */
+    private static final Set<String> TOTAL_FORMS = Set.of(ReportBinding.TABLE_FORM, "table-statement", "table-summary");
+
     private final Path parent;
     private final String name;
     private final boolean isTemporary;
@@ -60,15 +64,31 @@ public final class OpenForm implements AutoCloseable {
     public static ReportBinding binding(FormFolder form, DatasetContract contract) {
         ReportBinding declared = contract.report().orElse(ReportJob.USUAL);
         if (declared.form().equals(form.name())) {
-            return declared;
+            return TOTAL_FORMS.contains(form.name()) && form.file().columns().containsKey("time")
+                    ? dated(declared, contract)
+                    : declared;
         }
         Map<String, String> columns = new TreeMap<>(declared.columns());
-        if (declared.period().filter(form.name()::equals).isEmpty()) {
+        if (declared.period().filter(form.name()::equals).isEmpty()
+                || form.name().equals(ReportBinding.TABLE_FORM)) {
             ReportPlan.timeOf(contract).ifPresent(time -> columns.put("time", time));
         }
         return FormCheck.known(
                 form,
                 new ReportBinding(declared.form(), columns, declared.options(), declared.when(), Optional.empty()));
+    }
+
+    private static ReportBinding dated(ReportBinding declared, DatasetContract contract) {
+        Map<String, String> columns = new TreeMap<>(declared.columns());
+        ReportPlan.timeOf(contract).ifPresent(time -> columns.put("time", time));
+        return new ReportBinding(
+                declared.form(),
+                columns,
+                declared.options(),
+                declared.when(),
+                declared.period(),
+                declared.language(),
+                declared.names());
     }
 
     @Override

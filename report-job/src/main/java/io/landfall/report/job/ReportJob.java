@@ -10,15 +10,16 @@ import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.form.InvalidFormException;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.job.ReportOutcome.Ready;
 import io.landfall.report.job.ReportOutcome.Refused;
 import io.landfall.report.job.ReportOutcome.Superseded;
-import io.landfall.report.ledger.CountingFiles;
+import io.landfall.report.ledger.DatasetFiles;
+import io.landfall.report.ledger.FollowedDataset;
 import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.ledger.SealedParts;
+import io.landfall.report.ledger.SourceFile;
 import io.landfall.report.outbox.Outbox;
 import io.landfall.report.outbox.ReportRecord;
 import io.landfall.report.pdf.LibreOffice;
@@ -34,6 +35,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,8 @@ public final class ReportJob implements AutoCloseable {
     private @Nullable FormStore savedForms;
     private final Duration timeLimit;
     private final Clock clock;
+    private final Map<String, FollowedDataset> followed = new HashMap<>();
+    private final OutdatedReports outdated = new OutdatedReports();
 
     /**
      * Creates the job.
@@ -159,10 +163,19 @@ public final class ReportJob implements AutoCloseable {
 
     private synchronized FormStore savedForms() throws IOException {
         if (savedForms == null) {
-            savedForms = new FormStore(new HadoopFiles(
-                    FileSystem.get(root, spark.session().sparkContext().hadoopConfiguration()), new Path(root)));
+            savedForms = new FormStore(hdfs());
         }
         return savedForms;
+    }
+
+    private HadoopFiles hdfs() throws IOException {
+        return new HadoopFiles(
+                FileSystem.get(root, spark.session().sparkContext().hadoopConfiguration()), new Path(root));
+    }
+
+    private synchronized FollowedDataset followed(String dataset) throws IOException {
+        HadoopFiles files = hdfs();
+        return followed.computeIfAbsent(dataset, name -> new FollowedDataset(files, name));
     }
 
     private synchronized Optional<LibreOffice> printer() {
@@ -181,20 +194,17 @@ public final class ReportJob implements AutoCloseable {
 
     /** Removes the reports that may contain rows of a withdrawn file, which arrived first at this time. */
     public void remove(FileRef file, Instant since) throws IOException {
-        outbox.remove(file, since);
+        try {
+            outbox.remove(file, followed(file.dataset()).withdrawnAt(file.fileId()), since);
+        } catch (ReportRefusedException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
-    /** The automatic reports of a dataset of which a file has changed. */
+    /** The automatic reports of a dataset whose rows have changed. */
     public List<ReportReady> outdated(String dataset) throws IOException {
-        FileSystem files = FileSystem.get(root, spark.session().sparkContext().hadoopConfiguration());
-        Map<String, String> counting = new HashMap<>();
-        for (LedgerEntry entry : new CountingFiles(files, new Path(root)).of(dataset)) {
-            counting.put(entry.file().fileId(), entry.file().key());
-        }
-        return outbox.automatic(dataset).stream()
-                .filter(record -> record.isOutdated(counting))
-                .map(ReportRecord::report)
-                .toList();
+        Collection<ReportRecord> records = outbox.automatic(dataset);
+        return followed(dataset).read(history -> outdated.among(records, history));
     }
 
     /** The outcome of a request that was rejected. */
@@ -215,32 +225,25 @@ public final class ReportJob implements AutoCloseable {
         }
         SparkSession session = spark.session();
         Path rootPath = new Path(root);
-        CountingFiles files =
-                new CountingFiles(FileSystem.get(root, session.sparkContext().hadoopConfiguration()), rootPath);
-        List<LedgerEntry> entries;
-        if (request.onFile().isPresent()) {
-            FileRef file = request.onFile().get();
-            Optional<Integer> withdrawn = files.withdrawnBy(contract.dataset(), file.fileId());
-            if (withdrawn.isPresent()) {
-                return new Superseded(file, withdrawn.get());
-            }
-            LedgerEntry newest = files.of(contract.dataset(), file.fileId())
-                    .orElseThrow(() -> new ReportRefusedException(Message.of("report.no-entry")
-                            .with("root", root)
-                            .with("file", file.name())
-                            .with("key", file.key())));
-            if (newest.file().generation() > file.generation()) {
-                return new Superseded(file, newest.file().generation());
-            }
-            entries = List.of(newest);
-        } else {
-            entries = files.all(contract.dataset());
+        FollowedDataset dataset = followed(contract.dataset());
+        Optional<DatasetFiles> files = request.onFile().isPresent()
+                ? dataset.one(contract, request.onFile().get())
+                : Optional.of(dataset.all(contract));
+        if (files.isEmpty()) {
+            FileRef file = request.onFile().orElseThrow();
+            return new Superseded(
+                    file,
+                    dataset.decidingGeneration(file.fileId())
+                            .orElseThrow(() -> new ReportRefusedException(Message.of("report.no-entry")
+                                    .with("root", root)
+                                    .with("file", file.name())
+                                    .with("key", file.key()))));
         }
         ReportSource source = new ReportSource(
                 form,
                 contract,
                 binding,
-                entries,
+                files.get(),
                 request.extent(),
                 form.file().language().isEmpty()
                         ? contract.report().flatMap(ReportBinding::language).orElse(language)
@@ -251,7 +254,7 @@ public final class ReportJob implements AutoCloseable {
             return publish(request, reportId, ending, source, new FormQueries(session, rootPath, source));
         } catch (Exception e) { // Spark also throws undeclared checked exceptions
             time.explain(e);
-            new SealedParts(source.contenders().files()).explain(e);
+            new SealedParts(SourceFile.entries(source.contenders())).explain(e);
             throw e;
         }
     }

@@ -25,6 +25,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
@@ -124,14 +125,15 @@ public final class Outbox {
      *
      * @param since when the file arrived first
      */
-    public void remove(FileRef file, Instant since) throws IOException {
+    public void remove(FileRef file, Set<String> formerKeys, Instant since) throws IOException {
         Path place = folder.resolve(file.dataset());
         if (!Files.isDirectory(place)) {
             return;
         }
         try (DirectoryStream<Path> records = Files.newDirectoryStream(place, "*" + RECORD)) {
             for (Path path : records) {
-                Optional<ReportRecord> record = read(path).filter(report -> mayContain(report, file, since));
+                Optional<ReportRecord> record =
+                        read(path).filter(report -> mayContain(report, file, formerKeys, since));
                 if (record.isPresent()) {
                     String own = path.getFileName().toString().replace(RECORD, "");
                     for (Document document : record.get().report().documents()) {
@@ -175,10 +177,10 @@ public final class Outbox {
         return document.kind().replaceAll("[^a-z]", "");
     }
 
-    private static boolean mayContain(ReportRecord record, FileRef file, Instant since) {
+    private static boolean mayContain(ReportRecord record, FileRef file, Set<String> formerKeys, Instant since) {
         return record.report()
                 .file()
-                .map(of -> of.fileId().equals(file.fileId()))
+                .map(of -> of.fileId().equals(file.fileId()) || formerKeys.contains(of.key()))
                 .orElse(!record.madeAt().isBefore(since));
     }
 

@@ -8,8 +8,6 @@ import io.landfall.report.query.Provenance;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The JSON file beside a report's documents. It allows the same event to be published again.
@@ -38,20 +36,5 @@ public record ReportRecord(
             record.putObject("took");
         }
         return Json.read(Json.bytes(record), ReportRecord.class);
-    }
-
-    /**
-     * Whether the rows of one of its files have changed.
-     *
-     * @param counting the generation whose rows count, by the file's id
-     */
-    public boolean isOutdated(Map<String, String> counting) {
-        Set<String> keys = madeFrom.stream()
-                .flatMap(made -> made.files().stream())
-                .map(Provenance.Input::key)
-                .collect(Collectors.toSet());
-        return keys.stream()
-                .map(key -> counting.getOrDefault(key.replaceFirst("-g\\d+$", ""), key))
-                .anyMatch(now -> !keys.contains(now));
     }
 }

@@ -5,8 +5,8 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.FormArchive;
 import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.total.UnitColumns;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Month;
@@ -94,7 +94,7 @@ public final class PlanForm {
     private List<String> withUnits() {
         return plan.figures().stream()
                 .map(ReportPlan.Figure::column)
-                .filter(column -> UnitColumns.of(contract, column).isPresent())
+                .filter(column -> !TotalRules.of(contract).measure(column).per().isEmpty())
                 .distinct()
                 .toList();
     }
@@ -154,7 +154,9 @@ public final class PlanForm {
                 "fileName: " + quoted(plain(plan.title()) + " {{report.from_day}} – {{report.to_day}}"),
                 "outbox: fileName",
                 "language: " + plan.language()));
-        ReportPlan.timeOf(contract).ifPresent(time -> lines.add("columns:\n  time: {type: time}"));
+        if (ReportPlan.timeOf(contract).isPresent() || TotalRules.of(contract).isSnapshots()) {
+            lines.add("columns:\n  time: {type: time}");
+        }
         lines.add("formats:\n  number: \"#,##0\"");
         lines.add(each(
                 figures,

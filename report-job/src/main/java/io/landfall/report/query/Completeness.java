@@ -5,8 +5,8 @@ import static org.apache.spark.sql.functions.count;
 import static org.apache.spark.sql.functions.lit;
 
 import io.landfall.contract.dataset.Column;
-import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.report.curated.CuratedRows;
+import io.landfall.report.ledger.SourceFile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -47,12 +47,13 @@ final class Completeness {
     }
 
     /** Of each of the newest files. */
-    List<Row> byFile(List<LedgerEntry> sealed) {
+    List<Row> byFile(List<SourceFile> sealed) {
         Map<String, String> names = new TreeMap<>();
         sealed.stream()
-                .sorted(Comparator.comparing(LedgerEntry::sealedAt).reversed())
+                .sorted(Comparator.comparing((SourceFile file) -> file.entry().sealedAt())
+                        .reversed())
                 .limit(MOST_COMPARED)
-                .forEach(entry -> names.put(entry.file().fileId(), entry.file().name()));
+                .forEach(file -> names.put(file.id(), file.label()));
         List<Row> files = rows.filter(
                         col(CuratedRows.FILE_ID).isin(names.keySet().toArray()))
                 .groupBy(CuratedRows.FILE_ID)

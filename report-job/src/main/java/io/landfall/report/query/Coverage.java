@@ -1,8 +1,7 @@
 package io.landfall.report.query;
 
 import io.landfall.contract.dataset.Column;
-import io.landfall.contract.form.FormCheck;
-import io.landfall.contract.form.FormFile;
+import io.landfall.report.ledger.SourceFile;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -17,13 +16,14 @@ import java.util.function.Supplier;
  * @param unusedFiles ids of the files that have no rows within these days
  */
 public record Coverage(String timeColumn, Optional<LocalDate> firstDay, List<String> unusedFiles) {
-    /** Empty if rows have no times, or if a row of another day can replace one of the report. */
+    /** Empty unless rows have the dataset's dates; without a history also if a row of another day can replace one of the report. */
     static Optional<Coverage> of(
             ReportSource source, Optional<LocalDate> firstDay, Supplier<List<String>> filesWithinDays) {
         return source.column(ReportRows.TIME)
-                .filter(time -> FormCheck.fits(FormFile.Kind.TIME, time.type()))
+                .filter(time -> source.hasDatasetDates())
                 .map(Column::name)
                 .filter(time -> source.sameKey()
+                        .filter(any -> source.files().comparesKeys())
                         .map(key -> key.columns().contains(time))
                         .orElse(true))
                 .map(time -> new Coverage(
@@ -36,7 +36,7 @@ public record Coverage(String timeColumn, Optional<LocalDate> firstDay, List<Str
 
     private static List<String> others(ReportSource source, Set<String> used) {
         return source.sealed().stream()
-                .map(entry -> entry.file().fileId())
+                .map(SourceFile::id)
                 .filter(id -> !used.contains(id))
                 .toList();
     }

@@ -1,10 +1,10 @@
 package io.landfall.report.query;
 
-import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Glob;
 import io.landfall.report.form.ReportRefusedException;
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.PatternSyntaxException;
@@ -21,21 +21,31 @@ public record Extent(Optional<LocalDate> from, Optional<LocalDate> to, Optional<
     /** Everything. */
     public static final Extent ALL = new Extent(Optional.empty(), Optional.empty(), Optional.empty(), 1);
 
-    /** Whether a file was chosen. */
-    Predicate<FileRef> chooses() {
+    /** Whether the file with a name was chosen. */
+    Predicate<String> chooses() {
         if (files.isEmpty()) {
             return file -> true;
         }
         String names = files.get();
         if (names.chars().noneMatch(sign -> "*?[{".indexOf(sign) >= 0)) {
-            return file -> file.name().contains(names);
+            return file -> file.contains(names);
         }
         try {
             Glob glob = Glob.of(names);
-            return file -> glob.matches(file.name());
+            return file -> glob.matches(file);
         } catch (PatternSyntaxException e) {
             throw new ReportRefusedException(Message.of("report.bad-pattern").with("pattern", names), e);
         }
+    }
+
+    /** Where the period before begins: it has as many months as the report, or else as many days. */
+    Optional<LocalDate> beginBefore() {
+        return from.flatMap(first -> to.map(last -> {
+            LocalDate end = last.plusDays(1);
+            ChronoUnit unit =
+                    first.getDayOfMonth() == 1 && end.getDayOfMonth() == 1 ? ChronoUnit.MONTHS : ChronoUnit.DAYS;
+            return first.minus(unit.between(first, end), unit);
+        }));
     }
 
     /** Whether days were asked for. */

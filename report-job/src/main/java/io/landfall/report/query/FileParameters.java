@@ -3,6 +3,7 @@ package io.landfall.report.query;
 import io.landfall.contract.event.ReportField;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
+import io.landfall.report.ledger.SourceFile;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -45,12 +46,13 @@ final class FileParameters {
                         .flatMap(Collection::stream)
                         .forEach(key -> fieldsByKey.putIfAbsent(words(key), name)));
         ParameterOrder order = new ParameterOrder(source.contract());
-        for (LedgerEntry entry : source.sealed()) {
+        for (SourceFile file : source.sealed()) {
+            LedgerEntry entry = file.entry();
             Map<String, String> values = new TreeMap<>(order);
             values.putAll(entry.parameters());
             values.forEach((name, value) -> {
                 String label = label(name, entry.parameters().keySet());
-                parameters.add(new Parameter(entry.file().name(), name, label, value, field(name, label)));
+                parameters.add(new Parameter(file.label(), name, label, value, field(name, label)));
             });
         }
     }

@@ -50,7 +50,10 @@ public final class FormQueries implements Results {
         // With a class loader of its own, each session would compile all generated code again.
         spark.conf().set("spark.sql.artifact.isolation.enabled", false);
         spark.conf().set("spark.sql.ui.explainMode", "simple");
-        if (source.sealed().stream().mapToLong(entry -> entry.rows().stored()).sum() < FEW_ROWS) {
+        if (source.sealed().stream()
+                        .mapToLong(file -> file.entry().rows().stored())
+                        .sum()
+                < FEW_ROWS) {
             // Compiling the plans of few rows takes longer than running them.
             spark.conf().set("spark.sql.codegen.wholeStage", false);
             spark.conf().set("spark.sql.adaptive.enabled", false);
@@ -121,7 +124,7 @@ public final class FormQueries implements Results {
         return tables.coverage();
     }
 
-    /** A sentence for each kind of stored rows that the report does not count. */
+    /** A sentence for each kind of stored rows that the report does not count, and each remark on its totals. */
     public synchronized List<Message> remarks() {
         return tables.omitted().stream().map(ReportRows.Omitted::remark).toList();
     }

@@ -64,10 +64,14 @@ final class Labels {
 
     /** Unless the contract says so, prices, ratios and readings don't. In a recording, neither does a column of unknown meaning. */
     private boolean addsUp(Column column) {
-        return source.contract().overview().sums().contains(column.name())
-                || !(SummedHeaders.isNeverSummed(column.title())
+        return switch (source.rules().measure(column.name()).summary()) {
+            case SUM -> true;
+            case LAST, MEAN -> false;
+            case NONE ->
+                !(SummedHeaders.isNeverSummed(column.title())
                         || (isRecording() && !SummedHeaders.isSummed(column.title()))
                         || UNIT_OF_READINGS.matcher(column.unit().orElse("")).matches());
+        };
     }
 
     private boolean isRecording() {

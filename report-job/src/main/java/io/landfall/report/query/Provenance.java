@@ -1,10 +1,11 @@
 package io.landfall.report.query;
 
 import io.landfall.contract.json.Json;
-import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.text.Sha256;
+import io.landfall.report.ledger.SourceFile;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a report was made of. The same provenance gives the same document.
@@ -15,6 +16,7 @@ import java.util.List;
  * @param contractSha256 identity of the contract
  * @param revision from 1; one more each time that the report was made again because a file changed
  * @param files its files, in the order of their names
+ * @param change the number of the last change that it shows; empty until the dataset has a history
  */
 public record Provenance(
         String form,
@@ -22,7 +24,8 @@ public record Provenance(
         String contractVersion,
         String contractSha256,
         int revision,
-        List<Input> files) {
+        List<Input> files,
+        Optional<Long> change) {
     private static final int SHORT = 12;
 
     /** Copies the list. */
@@ -40,9 +43,12 @@ public record Provenance(
      */
     public record Input(String name, String key, String status, String sha256) {
 
-        static Input of(LedgerEntry entry) {
+        static Input of(SourceFile file) {
             return new Input(
-                    entry.file().name(), entry.file().key(), entry.status().name(), entry.sha256());
+                    file.name(),
+                    file.entry().file().key(),
+                    file.outcome().name(),
+                    file.entry().sha256());
         }
     }
 

@@ -1,37 +1,45 @@
 package io.landfall.report.query;
 
+import static org.apache.spark.sql.functions.broadcast;
 import static org.apache.spark.sql.functions.col;
 import static org.apache.spark.sql.functions.concat_ws;
 import static org.apache.spark.sql.functions.lit;
 
-import io.landfall.contract.current.CurrentRows;
 import io.landfall.contract.current.KeyRule;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.PublishRules.Kept;
 import io.landfall.contract.dataset.PublishRules.SameKey;
-import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormFile.Kind;
 import io.landfall.contract.form.FormFile.Role;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.json.Json;
-import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.report.curated.CuratedRows;
 import io.landfall.report.curated.MarkedRows;
 import io.landfall.report.curated.StoredRows;
 import io.landfall.report.curated.TimeColumn;
 import io.landfall.report.curated.TimeOfDay;
+import io.landfall.report.ledger.SourceFile;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
+import org.apache.spark.sql.RowFactory;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a report: the current rows of its files within its days. It also counts the stored rows that it omits. */
@@ -42,17 +50,28 @@ final class ReportRows {
     /** The column of a form with the day, if {@link #TIME} is a time of day. */
     static final String DATE = "date";
 
+    /** The column with the day of a row's snapshot. */
+    static final String SNAPSHOT_DAY = "_snapshot";
+
     private static final String JOINED_TIME = "_time";
     private static final String KEY_TEXT = "_key";
 
     private final ReportSource source;
     private final MarkedRows ofFiles;
     private final MarkedRows ofDays;
+    private final ReportRemarks remarks;
     private @Nullable List<String> fileIds;
 
     /** Takes the rows of {@link ReportSource#contenders}. */
     ReportRows(StoredRows stored, ReportSource source) {
         this.source = source;
+        this.remarks = new ReportRemarks(
+                source,
+                source.contract().columns().stream()
+                        .map(Column::name)
+                        .filter(isMentioned())
+                        .toList());
+        remarks.refuseOtherScales();
         this.ofFiles = read(stored);
         this.ofDays = ofFiles.map(this::withRoles).map(this::withinDays);
     }
@@ -60,9 +79,27 @@ final class ReportRows {
     /** So many stored rows are not counted, for a reason such as {@code undated}. */
     record Omitted(String reason, long number, Message remark) {}
 
-    /** The rows that count, with the columns of the dataset and those of the form. */
+    /** The rows that count, with the columns of the dataset and those of the form. Of snapshots, each sender's last one. */
     Dataset<Row> current() {
+        return lastSnapshots(ofDays.current());
+    }
+
+    /** The same with all snapshots within the days. */
+    Dataset<Row> withAllSnapshots() {
         return ofDays.current();
+    }
+
+    /** Selects among some rows, so that no query of a form adds up dates by mistake. */
+    Dataset<Row> lastSnapshots(Dataset<Row> rows) {
+        if (!source.rules().isSnapshots()) {
+            return rows;
+        }
+        Map<Version, String> ids = source.sealed().stream()
+                .collect(Collectors.toMap(file -> file.version().orElseThrow(), SourceFile::id));
+        return rows.filter(col(CuratedRows.FILE_ID)
+                .isin(source.rules().taken(ids.keySet(), source.days()).stream()
+                        .map(ids::get)
+                        .toArray()));
     }
 
     /** The current rows of the report's files, also those of other days, with the columns of the dataset alone. */
@@ -72,8 +109,8 @@ final class ReportRows {
 
     /** The same with a value from the dataset's own columns, which those of the form may hide. */
     Dataset<Row> currentWith(String name, org.apache.spark.sql.Column value) {
-        return ofFiles.map(rows -> withinDays(withRoles(rows.withColumn(name, value))))
-                .current();
+        return lastSnapshots(ofFiles.map(rows -> withinDays(withRoles(rows.withColumn(name, value))))
+                .current());
     }
 
     /** Ids of the files that have rows within the days, current or replaced. */
@@ -88,7 +125,9 @@ final class ReportRows {
 
     /** The replaced rows with the columns of rejected ones, if the contract rejects them. */
     Optional<Dataset<Row>> rejected() {
-        return ofFiles.rule().filter(rule -> rule.kept() == Kept.REJECT).map(this::rejected);
+        return source.sameKey()
+                .filter(rule -> ofFiles.hasMarks() && rule.kept() == Kept.REJECT)
+                .map(this::rejected);
     }
 
     private Dataset<Row> rejected(SameKey rule) {
@@ -106,7 +145,7 @@ final class ReportRows {
                         lit(Json.pretty(KeyRule.CODED_REASON)).as("coded"));
     }
 
-    /** Counts the rows that a reader of the files would miss. Rows of other days are not among them. */
+    /** Counts the rows that a reader of the files would miss, except those of other days, and adds the remarks on totals. */
     List<Omitted> omitted() {
         List<Omitted> omitted = new ArrayList<>();
         if (needsDates()) {
@@ -124,26 +163,53 @@ final class ReportRows {
                             .with("count", count)
                             .with("column", new Labels(source).of(day).title())));
         }
-        ofDays.rule().ifPresent(rule -> {
+        if (ofDays.hasMarks()) {
             long count = ofDays.replaced().count();
             omitted.add(new Omitted(
                     "replaced",
                     count,
-                    Message.of("omitted.replaced").with("count", count).with("key", rule.columns())));
-        });
-        return omitted.stream().filter(rows -> rows.number() > 0).toList();
+                    source.sameKey()
+                            .map(rule -> Message.of("omitted.replaced")
+                                    .with("count", count)
+                                    .with("key", rule.columns()))
+                            .orElse(Message.of("omitted.ended").with("count", count))));
+        }
+        if (source.rules().isSnapshots()) {
+            omitted.add(new Omitted(
+                    "earlier", withAllSnapshots().count() - current().count(), Message.of("totals.snapshots")));
+        }
+        return Stream.concat(
+                        omitted.stream().filter(rows -> rows.number() > 0),
+                        remarks.all().stream()
+                                .map(remark ->
+                                        new Omitted(remark.kind().name().toLowerCase(Locale.ROOT), 0, remark.text())))
+                .toList();
     }
 
     /** Keys are compared first, since a row of another file or day can replace one of the report. */
     private MarkedRows read(StoredRows stored) {
-        CurrentRows contenders = source.contenders();
-        List<LedgerEntry> files = contenders.files();
-        MarkedRows marked = MarkedRows.of(stored.read(this::isMentioned), contenders);
-        Object[] own =
-                source.sealed().stream().map(entry -> entry.file().fileId()).toArray();
-        return own.length == files.size()
+        List<SourceFile> own = source.sealed();
+        MarkedRows marked = MarkedRows.of(stored.read(isMentioned()), source.files(), source.contract())
+                .map(rows -> withSnapshotDays(CuratedRows.withIds(rows, own)));
+        return own.size() == source.contenders().size()
                 ? marked
-                : marked.map(rows -> rows.filter(col(CuratedRows.FILE_ID).isin(own)));
+                : marked.map(rows -> rows.filter(col(CuratedRows.FILE_ID)
+                        .isin(own.stream().map(SourceFile::id).toArray())));
+    }
+
+    private Dataset<Row> withSnapshotDays(Dataset<Row> rows) {
+        TotalRules rules = source.rules();
+        if (!rules.isSnapshots()) {
+            return rows;
+        }
+        List<Row> days = source.sealed().stream()
+                .map(file ->
+                        RowFactory.create(file.id(), rules.day(file.version().orElseThrow())))
+                .toList();
+        return rows.join(
+                broadcast(rows.sparkSession()
+                        .createDataFrame(days, StructType.fromDDL("_file_id STRING, " + SNAPSHOT_DAY + " DATE"))),
+                CuratedRows.FILE_ID);
     }
 
     private Dataset<Row> withRoles(Dataset<Row> rows) {
@@ -217,16 +283,12 @@ final class ReportRows {
     }
 
     /** Whether the form may read a column; others may have had another type. */
-    private boolean isMentioned(String column) {
-        ReportBinding binding = source.binding();
-        Pattern name = Pattern.compile("\\b" + Pattern.quote(column) + "\\b");
-        return binding.columns().containsValue(column)
-                || source.contract().overview().sums().contains(column)
-                || source.sameKey()
-                        .filter(key -> key.columns().contains(column))
-                        .isPresent()
-                || source.channels().stream().anyMatch(channel -> channel.name().equals(column))
-                || source.form().queries().values().stream()
-                        .anyMatch(query -> name.matcher(query).find());
+    private Predicate<String> isMentioned() {
+        Set<String> names = new HashSet<>(source.binding().columns().values());
+        source.rules().measures().forEach(measure -> names.addAll(measure.columns()));
+        source.sameKey().ifPresent(key -> names.addAll(key.columns()));
+        source.channels().forEach(channel -> names.add(channel.name()));
+        source.form().queries().values().forEach(query -> names.addAll(List.of(query.split("\\W+", -1))));
+        return names::contains;
     }
 }

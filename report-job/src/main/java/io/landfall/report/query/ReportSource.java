@@ -1,7 +1,5 @@
 package io.landfall.report.query;
 
-import io.landfall.contract.current.CurrentRows;
-import io.landfall.contract.current.KeyRule;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
@@ -13,20 +11,22 @@ import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFile.Kind;
 import io.landfall.contract.form.FormFile.Option;
 import io.landfall.contract.form.FormFolder;
-import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
+import io.landfall.report.curated.LedgerKeys;
 import io.landfall.report.curated.StoredRows;
 import io.landfall.report.form.ReportRefusedException;
+import io.landfall.report.ledger.DatasetFiles;
+import io.landfall.report.ledger.SourceFile;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * @param form its form
  * @param contract the dataset's contract
  * @param binding what the contract says of the form
- * @param all the newest entries of the files that there are, whatever became of them
+ * @param files those that there are, whatever became of them
  * @param extent what of them it covers
  * @param language of the report
  * @param typed what people have typed into the fields of the form
@@ -44,7 +44,7 @@ public record ReportSource(
         FormFolder form,
         DatasetContract contract,
         ReportBinding binding,
-        List<LedgerEntry> all,
+        DatasetFiles files,
         Extent extent,
         String language,
         Map<String, String> typed) {
@@ -53,7 +53,7 @@ public record ReportSource(
 
     /** Checks what the contract says of the form. */
     public ReportSource {
-        all = List.copyOf(all);
+
         typed = Map.copyOf(typed);
         refuse(contract, FormCheck.problems(form, contract, binding));
     }
@@ -63,10 +63,10 @@ public record ReportSource(
             FormFolder form,
             DatasetContract contract,
             ReportBinding binding,
-            List<LedgerEntry> all,
+            DatasetFiles files,
             Extent extent,
             String language) {
-        this(form, contract, binding, all, extent, language, Map.of());
+        this(form, contract, binding, files, extent, language, Map.of());
     }
 
     /** The same for a revision with typed texts. */
@@ -75,7 +75,7 @@ public record ReportSource(
                 form,
                 contract,
                 binding,
-                all,
+                files,
                 new Extent(extent.from(), extent.to(), extent.files(), revision),
                 language,
                 texts);
@@ -94,7 +94,7 @@ public record ReportSource(
                                 stored.addedColumns().stream())
                         .toList());
         refuse(whole, FormCheck.problemsWithStoredColumns(form, whole, binding));
-        return new ReportSource(form, whole, binding, all, extent, language, typed);
+        return new ReportSource(form, whole, binding, files, extent, language, typed);
     }
 
     /** What the contract calls things in all its reports. */
@@ -116,12 +116,54 @@ public record ReportSource(
     }
 
     /** The entries that it covers. Files whose rows have no time belong to the day on which they were processed. */
-    public List<LedgerEntry> entries() {
-        Predicate<FileRef> isChosen = extent.chooses();
-        return all.stream()
-                .filter(entry -> isChosen.test(entry.file()))
-                .filter(entry -> (hasTime() && entry.status() == LedgerEntry.Status.SEALED) || isWithin(entry))
+    public List<SourceFile> entries() {
+        Predicate<String> isChosen = extent.chooses();
+        boolean hasTime = hasTime();
+        return files.all().stream()
+                .filter(file -> isChosen.test(file.name()) && ((hasTime && file.hasRows()) || isWithin(file.entry())))
                 .toList();
+    }
+
+    TotalRules rules() {
+        return TotalRules.of(contract);
+    }
+
+    /** Whether its rows have the dates that spans and effects go by. */
+    boolean hasDatasetDates() {
+        return hasSnapshotDates()
+                || (hasTime()
+                        && binding.column(hasClock() ? ReportRows.DATE : ReportRows.TIME)
+                                .equals(rules().time()));
+    }
+
+    private boolean hasClock() {
+        return column(ReportRows.TIME)
+                .filter(time -> time.type() instanceof ColumnType.Time)
+                .isPresent();
+    }
+
+    private boolean hasSnapshotDates() {
+        return rules().isSnapshots() && form.file().columns().containsKey(ReportRows.TIME);
+    }
+
+    /** The days that the spans of its files are within. */
+    Days days() {
+        return hasDatasetDates() ? Days.of(extent.from(), extent.to()) : Days.ALL;
+    }
+
+    /** The versions of the contracts that made its rows, in the order of their use. */
+    List<String> contractVersions() {
+        TotalRules rules = rules();
+        Days days = days();
+        List<String> versions = sealed().stream()
+                .filter(file -> rules.touches(file.version().orElseThrow(), days))
+                .map(SourceFile::entry)
+                .sorted(Comparator.comparing(LedgerEntry::sealedAt))
+                .map(LedgerEntry::contractVersion)
+                .filter(version -> !version.isEmpty())
+                .distinct()
+                .toList();
+        return versions.isEmpty() ? List.of(contract.version()) : versions;
     }
 
     private boolean isWithin(LedgerEntry entry) {
@@ -132,14 +174,11 @@ public record ReportSource(
 
     /** Whether its rows have times that belong to a day. */
     boolean hasTime() {
-        return binding.column(ReportRows.TIME).isPresent() && !hasOnlyTimesOfDay();
+        return hasSnapshotDates() || (binding.column(ReportRows.TIME).isPresent() && !hasOnlyTimesOfDay());
     }
 
     boolean hasOnlyTimesOfDay() {
-        return column(ReportRows.TIME)
-                        .filter(time -> time.type() instanceof ColumnType.Time)
-                        .isPresent()
-                && binding.column(ReportRows.DATE).isEmpty();
+        return hasClock() && binding.column(ReportRows.DATE).isEmpty();
     }
 
     /** What the report is made of. */
@@ -150,42 +189,36 @@ public record ReportSource(
                 contract.version(),
                 contract.sha256(),
                 extent.revision(),
-                Stream.concat(entries().stream(), contenders().files().stream())
+                Stream.concat(entries().stream(), contenders().stream())
                         .map(Provenance.Input::of)
                         .distinct()
                         .sorted(Comparator.comparing(Provenance.Input::name).thenComparing(Provenance.Input::key))
-                        .toList());
+                        .toList(),
+                Optional.of(files.counted().change()).filter(number -> number > 0));
     }
 
     /** The entries whose rows count. */
-    public List<LedgerEntry> sealed() {
-        return entries().stream()
-                .filter(entry -> entry.status() == LedgerEntry.Status.SEALED)
-                .toList();
+    public List<SourceFile> sealed() {
+        return entries().stream().filter(SourceFile::hasRows).toList();
     }
 
     /** The entries of {@link #sealed}, and those of other files whose rows can replace theirs. */
-    public CurrentRows contenders() {
-        Optional<SameKey> rule = sameKey();
-        if (rule.isEmpty()) {
-            return new CurrentRows(sealed(), rule);
-        }
-        CurrentRows dataset = new CurrentRows(
-                all.stream()
-                        .filter(entry -> entry.status() == LedgerEntry.Status.SEALED)
-                        .toList(),
-                rule);
-        Set<FileRef> own = sealed().stream().map(LedgerEntry::file).collect(Collectors.toSet());
-        return new CurrentRows(
-                new KeyRule(rule.get()).contenders(dataset.files(), entry -> own.contains(entry.file())), rule);
+    public List<SourceFile> contenders() {
+        return LedgerKeys.contenders(files, contract, sealed());
     }
 
     Optional<SameKey> sameKey() {
-        return contract.arrival().publish().sameKey();
+        return contract.arrival()
+                .publish()
+                .sameKey()
+                .filter(any -> contract.series().isEmpty());
     }
 
     /** The column that the contract names for a role of the form. */
     public Optional<Column> column(String role) {
+        if (role.equals(ReportRows.TIME) && hasSnapshotDates()) {
+            return Optional.of(Column.of(ReportRows.SNAPSHOT_DAY, ReportRows.SNAPSHOT_DAY, new ColumnType.Date("")));
+        }
         return binding.column(role).flatMap(this::named);
     }
 

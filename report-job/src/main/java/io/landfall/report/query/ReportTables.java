@@ -5,7 +5,6 @@ import static org.apache.spark.sql.functions.array;
 import static org.apache.spark.sql.functions.array_join;
 import static org.apache.spark.sql.functions.coalesce;
 import static org.apache.spark.sql.functions.col;
-import static org.apache.spark.sql.functions.concat_ws;
 import static org.apache.spark.sql.functions.count;
 import static org.apache.spark.sql.functions.inline;
 import static org.apache.spark.sql.functions.lit;
@@ -20,15 +19,18 @@ import static org.apache.spark.sql.functions.try_element_at;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.event.ReportField;
+import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.schedule.ArrivedFile;
 import io.landfall.contract.schedule.DeliveryRules;
 import io.landfall.contract.sender.ExcusedPeriods;
 import io.landfall.report.curated.CuratedRows;
 import io.landfall.report.curated.StoredRows;
-import io.landfall.report.ledger.CountingFiles;
+import io.landfall.report.ledger.Arrivals;
 import io.landfall.report.ledger.HadoopFiles;
+import io.landfall.report.ledger.SourceFile;
 import io.landfall.report.query.ReportRows.Omitted;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,7 +60,7 @@ final class ReportTables {
     private final SparkSession spark;
     private final Path root;
     private final ReportSource source;
-    private final List<LedgerEntry> sealed;
+    private final List<SourceFile> sealed;
     private @Nullable StoredRows stored;
     private @Nullable ReportRows reportRows;
     private @Nullable TotalTables totals;
@@ -69,8 +71,7 @@ final class ReportTables {
         this.spark = spark;
         this.root = root;
         if (source.contract().sql().isPresent()) {
-            stored = new StoredRows(
-                    spark, root, source.contract(), source.contenders().files());
+            stored = new StoredRows(spark, root, source.contract(), SourceFile.entries(source.contenders()));
         }
         this.source = stored == null ? source : source.withColumnsOf(stored);
         this.sealed = source.sealed();
@@ -80,6 +81,7 @@ final class ReportTables {
     Optional<Dataset<Row>> table(String name) {
         return switch (name) {
             case "rows" -> Optional.of(rows().current());
+            case "snapshots" -> further(name).or(() -> Optional.of(rows().withAllSnapshots()));
             case "readings" -> Optional.of(readings());
             case "files" -> Optional.of(files());
             case "rejects" -> Optional.of(rejects());
@@ -129,11 +131,7 @@ final class ReportTables {
         if (reportRows == null) {
             reportRows = new ReportRows(
                     stored == null
-                            ? new StoredRows(
-                                    spark,
-                                    root,
-                                    source.contract(),
-                                    source.contenders().files())
+                            ? new StoredRows(spark, root, source.contract(), SourceFile.entries(source.contenders()))
                             : stored,
                     source);
         }
@@ -210,11 +208,12 @@ final class ReportTables {
         return spark.createDataFrame(rows, StructType.fromDDL(columns));
     }
 
-    private Row file(LedgerEntry entry) {
+    private Row file(SourceFile file) {
+        LedgerEntry entry = file.entry();
         return RowFactory.create(
-                entry.file().name(),
+                file.label(),
                 entry.file().generation(),
-                entry.status().name().toLowerCase(Locale.ROOT),
+                file.outcome().name().toLowerCase(Locale.ROOT),
                 local(entry.timings().get(LedgerEntry.ARRIVED)),
                 local(entry.timings().get(LedgerEntry.SEALED)),
                 entry.bytes(),
@@ -223,12 +222,13 @@ final class ReportTables {
                 entry.rows().quarantined(),
                 entry.rows().skipped(),
                 entry.failure()
+                        .filter(any -> !file.hasRows())
                         .map(failure -> source.language().equals("en")
                                 ? failure.message()
                                 : failure.coded().in(source.language()))
                         .orElse(null),
                 entry.sha256(),
-                entry.file().fileId());
+                file.id());
     }
 
     static @Nullable LocalDateTime local(@Nullable Instant time) {
@@ -243,10 +243,10 @@ final class ReportTables {
         Dataset<Row> files = table(
                 "_file_id STRING, file STRING",
                 sealed.stream()
-                        .map(entry -> RowFactory.create(
-                                entry.file().fileId(), entry.file().name()))
+                        .map(file -> RowFactory.create(file.id(), file.label()))
                         .toList());
-        Dataset<Row> quarantined = CuratedRows.read(spark, root, schema, sealed, Part.Kind.QUARANTINE);
+        Dataset<Row> quarantined = CuratedRows.withIds(
+                CuratedRows.read(spark, root, schema, SourceFile.entries(sealed), Part.Kind.QUARANTINE), sealed);
         Dataset<Row> all = rows().rejected()
                 .map(replaced -> quarantined.unionByName(replaced, true))
                 .orElse(quarantined);
@@ -284,7 +284,9 @@ final class ReportTables {
 
     /** Counts the values of the columns. */
     private Completeness counted() {
-        return new Completeness(spark.table("rows"), source.contract().columns());
+        return new Completeness(
+                source.rules().isSnapshots() ? rows().withAllSnapshots() : spark.table("rows"),
+                source.contract().columns());
     }
 
     /** The files that the contract expects, one row for each sender and delivery. */
@@ -294,12 +296,10 @@ final class ReportTables {
         if (days.isEmpty() || rules.isEmpty()) {
             return table(ExpectedRows.COLUMNS, List.of());
         }
-        List<LedgerEntry> all = source.all().stream()
-                .filter(entry -> entry.status() == LedgerEntry.Status.SEALED)
-                .toList();
+
         try {
             FileSystem files = root.getFileSystem(spark.sparkContext().hadoopConfiguration());
-            List<ArrivedFile> arrivals = new CountingFiles(files, root).arrivals(all);
+            List<ArrivedFile> arrivals = Arrivals.of(new Ledger(new HadoopFiles(files, root)), source.files());
             return table(
                     ExpectedRows.COLUMNS,
                     new ExpectedRows(rules.get(), arrivals, source.hasTime()).of(days.get(0), days.get(1), excused()));
@@ -311,22 +311,29 @@ final class ReportTables {
     /** One row that says what the report is about; without rows or files, the days are missing. */
     private Dataset<Row> report() {
         List<LocalDate> days = days();
+        Provenance made = source.provenance();
         return table(
                 "dataset STRING, title STRING, contract_version STRING, form STRING, form_version STRING,"
-                        + " data_version STRING, revision INT, language STRING, from_day DATE, to_day DATE",
+                        + " data_version STRING, revision INT, language STRING, from_day DATE, to_day DATE, change_number BIGINT",
                 List.of(RowFactory.create(
                         source.contract().dataset(),
                         source.names()
                                 .titleIn(source.language())
                                 .orElse(source.contract().title()),
-                        source.contract().version(),
+                        String.join(", ", source.contractVersions()),
                         source.form().name(),
                         source.form().version(),
-                        source.provenance().dataVersion(),
+                        made.change()
+                                .map(number -> Message.of("totals.change")
+                                        .with("data", made.dataVersion())
+                                        .with("number", number)
+                                        .in(source.language()))
+                                .orElse(made.dataVersion()),
                         source.extent().revision(),
                         source.language(),
                         days.isEmpty() ? null : days.get(0),
-                        days.isEmpty() ? null : days.get(1))));
+                        days.isEmpty() ? null : days.get(1),
+                        made.change().orElse(null))));
     }
 
     /** The first and the last day that it covers; empty if there is nothing. */
@@ -346,7 +353,7 @@ final class ReportTables {
     /** The first and the last day of the rows, or of the files if rows have no time. */
     private List<LocalDate> present() {
         if (source.hasTime()) {
-            Row days = rows().current()
+            Row days = rows().withAllSnapshots()
                     .agg(min(col(TIME)).cast("date"), max(col(TIME)).cast("date"), count(lit(1)))
                     .first();
             if (days.getLong(2) == 0) {
@@ -357,7 +364,7 @@ final class ReportTables {
             }
         }
         List<LocalDate> sealed = source.entries().stream()
-                .map(entry -> entry.sealedAt().atOffset(ZoneOffset.UTC).toLocalDate())
+                .map(file -> file.entry().sealedAt().atOffset(ZoneOffset.UTC).toLocalDate())
                 .sorted()
                 .toList();
         return sealed.isEmpty() ? List.of() : List.of(sealed.get(0), sealed.get(sealed.size() - 1));
@@ -367,20 +374,20 @@ final class ReportTables {
     private Optional<Dataset<Row>> further(String name) {
         String ending = "." + name + ".parquet";
         String[] paths = sealed.stream()
-                .flatMap(entry -> entry.parts(Part.Kind.TABLE).stream())
+                .flatMap(file -> file.entry().parts(Part.Kind.TABLE).stream())
                 .map(Part::path)
                 .filter(path -> path.endsWith(ending))
                 .distinct()
                 .map(path -> new Path(root, path).toString())
                 .toArray(String[]::new);
-        Object[] keys = sealed.stream().map(entry -> entry.file().key()).toArray();
+        Object[] keys = sealed.stream().map(file -> file.entry().file().key()).toArray();
         return paths.length == 0
                 ? Optional.empty()
                 : Optional.of(spark.read()
-                        .option("mergeSchema", "true")
-                        .parquet(paths)
-                        .filter(concat_ws("-g", col(CuratedRows.FILE_ID), col(CuratedRows.GENERATION))
-                                .isin(keys)));
+                                .option("mergeSchema", "true")
+                                .parquet(paths)
+                                .filter(CuratedRows.key().isin(keys)))
+                        .map(rows -> CuratedRows.withIds(rows, sealed));
     }
 
     /** Names of all tables. */
@@ -388,6 +395,7 @@ final class ReportTables {
         return Stream.concat(
                         Stream.of(
                                 "rows",
+                                "snapshots",
                                 "readings",
                                 "files",
                                 "rejects",

@@ -1,6 +1,6 @@
 package io.landfall.report.query;
 
-import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.ledger.Unusual;
@@ -10,6 +10,8 @@ import io.landfall.contract.schedule.Delivery;
 import io.landfall.contract.schedule.DeliveryRules;
 import io.landfall.contract.schedule.ExpectedFiles;
 import io.landfall.contract.sender.ExcusedPeriods;
+import io.landfall.contract.total.UnitTotals;
+import io.landfall.report.ledger.SourceFile;
 import io.landfall.report.query.SummedRows.Cell;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -48,7 +50,7 @@ final class SourceTables {
     private final SummedRows rows;
     private final DeliveryRules rules;
     private final Map<String, Long> counted;
-    private final List<LedgerEntry> used;
+    private final List<SourceFile> used;
 
     SourceTables(ReportSource source, SummedRows rows) {
         this.source = source;
@@ -62,25 +64,25 @@ final class SourceTables {
                         cell -> cell.day().orElse(LocalDate.MAX),
                         BinaryOperator.minBy(Comparator.<LocalDate>naturalOrder())));
         this.used = source.sealed().stream()
-                .filter(entry -> counted.containsKey(entry.file().fileId())
-                        || (entry.rows().stored() == 0 && mayBelong(entry)))
-                .sorted(Comparator.comparing(
-                                (LedgerEntry entry) -> entry.sender().orElse(""))
-                        .thenComparing(entry -> begins.getOrDefault(entry.file().fileId(), LocalDate.MAX)))
+                .filter(file ->
+                        counted.containsKey(file.id()) || (file.entry().rows().stored() == 0 && mayBelong(file)))
+                .sorted(Comparator.comparing(SourceFile::sender)
+                        .thenComparing(file -> begins.getOrDefault(file.id(), LocalDate.MAX)))
                 .toList();
     }
 
     /** The days of a file without stored rows are not known, but none arrives before them. */
-    private boolean mayBelong(LedgerEntry entry) {
+    private boolean mayBelong(SourceFile file) {
         return source.extent()
                 .from()
-                .filter(arrival(entry).toLocalDate()::isBefore)
+                .filter(arrival(file).toLocalDate()::isBefore)
                 .isEmpty();
     }
 
-    private ZonedDateTime arrival(LedgerEntry entry) {
-        return entry.timings()
-                .getOrDefault(LedgerEntry.ARRIVED, entry.sealedAt())
+    private ZonedDateTime arrival(SourceFile file) {
+        return file.entry()
+                .timings()
+                .getOrDefault(LedgerEntry.ARRIVED, file.entry().sealedAt())
                 .atZone(rules.zone());
     }
 
@@ -88,7 +90,8 @@ final class SourceTables {
         List<Row> files = new ArrayList<>();
         used.stream()
                 .limit(MAX_LISTED)
-                .forEach(entry -> files.add(row(entry.file().name(), entry.sender(), List.of(entry))));
+                .forEach(file -> files.add(
+                        row(file.label(), Optional.of(file.sender()).filter(name -> !name.isEmpty()), List.of(file))));
         if (used.size() > MAX_LISTED) {
             files.add(row(more(used).in(source.language()), Optional.empty(), used.subList(MAX_LISTED, used.size())));
         }
@@ -99,13 +102,13 @@ final class SourceTables {
         return Message.of("totals.more").with("count", all.size() - MAX_LISTED);
     }
 
-    private Row row(String name, Optional<String> sender, List<LedgerEntry> entries) {
-        RowCounts read = entries.stream().map(LedgerEntry::rows).reduce(RowCounts.NONE, RowCounts::plus);
+    private Row row(String name, Optional<String> sender, List<SourceFile> entries) {
+        RowCounts read = entries.stream().map(file -> file.entry().rows()).reduce(RowCounts.NONE, RowCounts::plus);
         return RowFactory.create(
                 name,
                 sender.orElse(null),
                 entries.stream()
-                        .mapToLong(entry -> counted.getOrDefault(entry.file().fileId(), 0L))
+                        .mapToLong(file -> counted.getOrDefault(file.id(), 0L))
                         .sum(),
                 read.quarantined(),
                 read.skipped());
@@ -121,30 +124,38 @@ final class SourceTables {
                 : expected.get().stream()
                         .filter(row -> "missing".equals(row.getAs("state")))
                         .map(row -> Message.of("totals.missing-file").with("file", row.<String>getAs("name")));
-        Predicate<FileRef> isChosen = source.extent().chooses();
+        Predicate<String> isChosen = source.extent().chooses();
         return Stream.of(
                         warnings("missing", Stream.concat(absentSenders(excused, false), named)),
                         warnings(
                                 "failed",
-                                source.all().stream()
-                                        .filter(entry -> isChosen.test(entry.file())
-                                                && mayBelong(entry)
-                                                && !entry.answers().containsValue(Question.REFUSE))
-                                        .flatMap(entry -> failure(entry).stream())),
+                                source.files().all().stream()
+                                        .filter(file -> isChosen.test(file.name())
+                                                && mayBelong(file)
+                                                && !file.entry().answers().containsValue(Question.REFUSE))
+                                        .flatMap(file -> failure(file).stream())),
                         warnings(
                                 "rejected",
                                 used.stream()
-                                        .filter(entry -> entry.rows().quarantined() > 0)
-                                        .map(entry -> Message.of("totals.rejected")
-                                                .with("file", entry.file().name())
-                                                .with("count", entry.rows().quarantined()))),
+                                        .filter(file -> file.entry().rows().quarantined() > 0)
+                                        .map(file -> Message.of("totals.rejected")
+                                                .with("file", file.label())
+                                                .with(
+                                                        "count",
+                                                        file.entry().rows().quarantined()))),
                         warnings(
                                 "unusual",
                                 used.stream()
-                                        .filter(entry -> !Unusual.of(entry).isEmpty())
-                                        .map(entry -> Message.of("totals.unusual")
-                                                .with("file", entry.file().name())
-                                                .with("reasons", Message.all(Unusual.of(entry))))))
+                                        .filter(file -> file.status() == FileStatus.AMBER)
+                                        .map(SourceTables::doubt)),
+                        warnings(
+                                "units",
+                                rows.withoutTotal().stream()
+                                        .map(column -> Message.of("totals.many-units")
+                                                .with(
+                                                        "column",
+                                                        source.contract().titleOf(column))
+                                                .with("max", UnitTotals.MAX_UNITS))))
                 .flatMap(Function.identity())
                 .toList();
     }
@@ -162,12 +173,22 @@ final class SourceTables {
                 .map(remark -> RowFactory.create(kind, remark.in(source.language())));
     }
 
-    private static Optional<Message> failure(LedgerEntry entry) {
-        String file = entry.file().name();
-        return entry.failure()
-                .map(why -> why.question().isPresent()
-                        ? Message.of("totals.waiting").with("file", file)
-                        : Message.of("totals.failed").with("file", file).with("reason", why.coded()));
+    private static Optional<Message> failure(SourceFile file) {
+        return file.status() == FileStatus.WAITS
+                ? Optional.of(Message.of("totals.waiting").with("file", file.label()))
+                : file.entry()
+                        .failure()
+                        .filter(any -> file.status() == FileStatus.FAILED)
+                        .map(why -> Message.of("totals.failed")
+                                .with("file", file.label())
+                                .with("reason", why.coded()));
+    }
+
+    private static Message doubt(SourceFile file) {
+        List<Message> reasons = Unusual.of(file.entry());
+        return reasons.isEmpty()
+                ? Message.of("totals.amber").with("files", file.label())
+                : Message.of("totals.unusual").with("file", file.label()).with("reasons", Message.all(reasons));
     }
 
     /** Senders owe a file for each period of the report since the first delivery; without a last day, up to the last delivery. */
@@ -181,7 +202,7 @@ final class SourceTables {
             return Stream.empty();
         }
         LocalDate newestArrival = source.sealed().stream()
-                .map(entry -> arrival(entry).toLocalDate())
+                .map(file -> arrival(file).toLocalDate())
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         LocalDate over = Collections.max(
@@ -228,7 +249,7 @@ final class SourceTables {
                 : Message.of("totals.days").with("from", period.from()).with("to", period.to());
     }
 
-    /** As on the dataset's page: a file is a delivery for each period that has at least a fifth of the rows of its largest one. */
+    /** The senders who have delivered, by the first days of the periods. */
     private NavigableMap<LocalDate, Set<String>> delivered() {
         Map<String, Map<LocalDate, Long>> periods = new HashMap<>();
         if (source.hasTime()) {
@@ -237,18 +258,17 @@ final class SourceTables {
                             .ifPresent(day -> periods.computeIfAbsent(cell.fileId(), any -> new HashMap<>())
                                     .merge(rules.on(day).from(), cell.sums().rows(), Long::sum)));
         } else {
-            for (LedgerEntry entry : used) {
-                Instant arrived = arrival(entry).toInstant();
+            for (SourceFile file : used) {
+                Instant arrived = arrival(file).toInstant();
                 List<Delivery> open = rules.since(arrived, arrived);
-                periods.put(
-                        entry.file().fileId(), Map.of(open.get(open.size() - 1).from(), 1L));
+                periods.put(file.id(), Map.of(open.get(open.size() - 1).from(), 1L));
             }
         }
         NavigableMap<LocalDate, Set<String>> delivered = new TreeMap<>();
         periods.forEach((file, counts) -> {
             long largest = Collections.max(counts.values());
             counts.entrySet().stream()
-                    .filter(count -> 5 * count.getValue() >= largest)
+                    .filter(count -> source.rules().delivers(count.getValue(), largest))
                     .forEach(count -> delivered
                             .computeIfAbsent(count.getKey(), any -> new HashSet<>())
                             .add(rows.sender(file)));

@@ -4,10 +4,12 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.dataset.SummedHeaders;
+import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.message.Message;
+import io.landfall.report.ledger.SourceFile;
 import io.landfall.report.query.SummedRows.Cell;
 import io.landfall.report.query.SummedRows.Group;
-import io.landfall.report.query.SummedRows.Measure;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.LocalDate;
@@ -70,8 +72,11 @@ final class SumTables {
     }
 
     /** Floating-point numbers get as many decimals as their values need, but never one: they may be money. */
-    private int digits(Measure measure, Stream<BigDecimal> values) {
-        if (rows.type(measure.column()) instanceof DecimalType decimal) {
+    private int digits(Figure figure, Stream<BigDecimal> values) {
+        if (figure.is(Measure.Summary.MEAN)) {
+            return source.rules().digitsOfMean(figure.measure());
+        }
+        if (rows.type(figure.measure().column()) instanceof DecimalType decimal) {
             return decimal.scale();
         }
         int needed = values.mapToInt(value -> value.setScale(SummedRows.MAX_DIGITS, RoundingMode.HALF_UP)
@@ -164,8 +169,7 @@ final class SumTables {
         }
         Map<String, String> origins = source.sealed().stream()
                 .collect(Collectors.toMap(
-                        entry -> entry.file().fileId(),
-                        entry -> entry.sender().orElse(entry.file().name())));
+                        SourceFile::id, file -> file.sender().isEmpty() ? file.label() : file.sender()));
         return rows.largest(describing(), MAX_LARGEST).stream()
                 .map(row -> RowFactory.create(
                         1, digits[0], row.get(1), row.get(2), origins.get(row.getString(0)), row.get(3)))
@@ -188,8 +192,8 @@ final class SumTables {
     }
 
     List<Row> averages() {
-        List<Measure> numbers = OverviewColumns.numbers(source.contract().columns()).stream()
-                .filter(column -> !source.contract().overview().sums().contains(column.name())
+        List<Figure> numbers = OverviewColumns.numbers(source.contract().columns()).stream()
+                .filter(column -> source.rules().measure(column.name()).summary() == Measure.Summary.NONE
                         && !describing().contains(column)
                         && !SummedHeaders.isCode(column.title()))
                 .filter(column -> rows.stored(column.name()).isPresent())
@@ -207,7 +211,7 @@ final class SumTables {
         return listed;
     }
 
-    private List<Row> averages(List<Measure> numbers) {
+    private List<Row> averages(List<Figure> numbers) {
         if (numbers.isEmpty()) {
             return List.of();
         }
@@ -304,7 +308,7 @@ final class SumTables {
 
     /** A group may have no rows of a total's currency or unit. */
     private boolean belongs(Group group, int total) {
-        return rows.rowsOf(group.now(), total) + rows.rowsOf(group.before(), total) > 0;
+        return group.now().of(total).rows() + group.before().of(total).rows() > 0;
     }
 
     private Stream<Integer> detailed() {
@@ -312,18 +316,27 @@ final class SumTables {
     }
 
     private Row row(int column, String sender, Group group) {
-        BigDecimal total = group.now().total(column);
-        BigDecimal before = group.before().total(column);
+        Total now = group.now().of(column);
+        Total whole = all.now().of(column);
+        Optional<BigDecimal> total = now.value().filter(any -> !whole.isMean() || now.rows() > 0);
+        Optional<BigDecimal> before = group.before()
+                .of(column)
+                .value()
+                .filter(any -> group.before().of(column).rows() > 0);
+        boolean isShare = !whole.isMean() && now.within(whole).rows() == now.rows();
         return RowFactory.create(
                 column + 1,
                 digits[column],
                 group.name(),
                 sender,
-                rows.rowsOf(group.now(), column),
-                total,
-                percent(total, all.now().total(column)),
-                rows.rowsOf(group.before(), column) == 0 ? null : before,
-                percent(total.subtract(before), before.abs()));
+                now.rows(),
+                total.orElse(null),
+                isShare ? percent(group.now().total(column), all.now().total(column)) : null,
+                before.orElse(null),
+                total.isPresent() && before.isPresent()
+                        ? percent(
+                                total.get().subtract(before.get()), before.get().abs())
+                        : null);
     }
 
     private static @Nullable BigDecimal percent(BigDecimal part, BigDecimal whole) {
@@ -332,9 +345,10 @@ final class SumTables {
                 : part.movePointRight(2).divide(whole, SummedRows.MAX_DIGITS, RoundingMode.DOWN);
     }
 
-    private String title(Measure measure) {
-        return title(measure.column())
-                + measure.unit().map(unit -> ", " + said(unit)).orElse("");
+    private String title(Figure figure) {
+        return said(figure.measure()
+                        .title(title(rows.stored(figure.measure().column()).orElseThrow())))
+                + figure.unit().map(unit -> ", " + said(unit)).orElse("");
     }
 
     private String title(Column column) {

@@ -6,38 +6,36 @@ import static org.apache.spark.sql.functions.coalesce;
 import static org.apache.spark.sql.functions.col;
 import static org.apache.spark.sql.functions.concat_ws;
 import static org.apache.spark.sql.functions.count;
-import static org.apache.spark.sql.functions.count_if;
 import static org.apache.spark.sql.functions.lit;
 import static org.apache.spark.sql.functions.max;
 import static org.apache.spark.sql.functions.min;
-import static org.apache.spark.sql.functions.not;
 import static org.apache.spark.sql.functions.sum;
+import static org.apache.spark.sql.functions.unix_micros;
 import static org.apache.spark.sql.functions.when;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFile;
-import io.landfall.contract.message.Message;
-import io.landfall.contract.total.UnitColumns;
+import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.Total;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.total.UnitTotals;
 import io.landfall.report.curated.CuratedRows;
 import io.landfall.report.curated.TimeColumn;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.time.YearMonth;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
+import org.apache.spark.sql.expressions.Window;
 import org.apache.spark.sql.types.DataType;
-import org.apache.spark.sql.types.DataTypes;
-import org.apache.spark.sql.types.DecimalType;
 import org.jspecify.annotations.Nullable;
 
 /** Adds up the rows of a report and of the period before it. One pass over them serves all totals by time, file and sender. */
@@ -49,17 +47,16 @@ final class SummedRows {
 
     private final ReportSource source;
     private final Dataset<Row> rows;
-    private final List<Column> columns;
+    private final ReportRows report;
+    private final TotalRules rules;
     private final Map<String, String> senders = new HashMap<>();
     private final org.apache.spark.sql.Column day;
+    private final org.apache.spark.sql.Column micros;
     private final Optional<LocalDate> from;
     private final Optional<LocalDate> to;
     private @Nullable List<Cell> cells;
     private @Nullable List<Cell> cellsOfAllDays;
-    private @Nullable List<Measure> measures;
-
-    /** A column of numbers; if its rows give their currency or unit, those of one unit. */
-    record Measure(Column column, Optional<Message> unit, org.apache.spark.sql.Column includes) {}
+    private @Nullable List<Figure> measures;
 
     /** The rows of one file and day. The sender is empty if it is not known. */
     record Cell(String fileId, String sender, Optional<LocalDate> day, Sums sums) {}
@@ -67,22 +64,25 @@ final class SummedRows {
     /** Rows that have the same name, in the report and in the period before. */
     record Group(String name, Sums now, Sums before) {}
 
-    /** Takes the current rows of all days. */
-    SummedRows(ReportSource source, Dataset<Row> rows) {
+    SummedRows(ReportSource source, ReportRows report) {
         this.source = source;
-        this.rows = rows;
-        this.columns = source.contract().overview().sums().stream()
-                .flatMap(name -> stored(name).stream())
-                .toList();
-        this.day = source.column(ReportRows.TIME)
-                .filter(time -> FormCheck.fits(FormFile.Kind.TIME, time.type()))
-                .map(time -> new TimeColumn(time.name(), time.type()).day())
-                .orElse(lit(null).cast("date"));
+        this.report = report;
+        this.rules = source.rules();
+        this.rows = report.ofAllDays();
+        this.day = local(source.column(ReportRows.TIME)).cast("date");
+        this.micros = unix_micros((rules.isSnapshots()
+                        ? col(ReportRows.SNAPSHOT_DAY)
+                        : local(rules.time().flatMap(this::stored)))
+                .cast("timestamp"));
         this.from = source.extent().from().filter(any -> source.hasTime());
         this.to = source.extent().to().filter(any -> source.hasTime());
-        source.sealed()
-                .forEach(entry ->
-                        senders.put(entry.file().fileId(), entry.sender().orElse("")));
+        source.sealed().forEach(file -> senders.put(file.id(), file.sender()));
+    }
+
+    private static org.apache.spark.sql.Column local(Optional<Column> column) {
+        return column.filter(time -> FormCheck.fits(FormFile.Kind.TIME, time.type()))
+                .map(time -> new TimeColumn(time.name(), time.type()).local())
+                .orElse(lit(null));
     }
 
     /** A column of the contract, unless it is newer than the files. */
@@ -94,9 +94,9 @@ final class SummedRows {
     }
 
     /** What is added up. Without any, {@link Sums} have one total: the number of rows. */
-    List<Measure> measures() {
+    List<Figure> measures() {
         if (measures == null) {
-            measures = columns.stream().flatMap(this::byUnit).toList();
+            measures = declared().flatMap(this::byUnit).toList();
         }
         return measures;
     }
@@ -106,69 +106,34 @@ final class SummedRows {
         return Math.max(1, measures().size());
     }
 
-    /** How many rows of a group belong to a total. */
-    long rowsOf(Sums sums, int total) {
-        return isSplit() ? sums.total(totals() + total).longValue() : sums.rows();
+    private Stream<Column> declared() {
+        return rules.measures().stream().flatMap(measure -> stored(measure.column()).stream());
     }
 
-    /** If so, the totals of {@link Sums} are followed by the number of rows of each. */
-    private boolean isSplit() {
-        return measures().size() > columns.size();
+    /** The columns that have too many units for a total of each. */
+    List<String> withoutTotal() {
+        return declared()
+                .map(Column::name)
+                .filter(name -> measures().stream()
+                        .noneMatch(figure -> figure.measure().column().equals(name)))
+                .toList();
     }
 
-    private int width() {
-        return isSplit() ? 2 * totals() : totals();
+    private Figure figure(int total) {
+        return measures().isEmpty() ? Figure.ofRows() : measures().get(total);
     }
 
-    Stream<Measure> byUnit(Column number) {
-        UnitTotals units = units(number, firstRead());
-        if (units.isMixed()) {
-            org.apache.spark.sql.Column unit = unit(number).orElseThrow();
-            return units.parts().stream()
-                    .map(part -> new Measure(
-                            number,
-                            Optional.of(part.unit()),
-                            unit.isin(part.spellings().toArray())));
-        }
-        return Stream.of(new Measure(
-                number,
-                units.parts().stream()
-                        .filter(part -> !part.spellings().contains(""))
-                        .map(UnitTotals.Part::unit)
-                        .findFirst(),
-                lit(true)));
+    Stream<Figure> byUnit(Column number) {
+        return new Figures(rules, since(firstRead())).of(rules.measure(number.name()));
     }
 
     /** The units of a column in the rows of the report. */
     UnitTotals countedUnits(Column number) {
-        return units(number, from);
+        return UnitTotals.of(new Figures(rules, current()).sums(rules.measure(number.name())));
     }
 
-    private UnitTotals units(Column number, Optional<LocalDate> first) {
-        return unit(number)
-                .map(unit -> UnitTotals.of(since(first)
-                        .filter(exact(number).isNotNull())
-                        .groupBy(unit)
-                        .agg(sum(exact(number)))
-                        .limit(UnitTotals.MAX_UNITS + 1)
-                        .collectAsList()
-                        .stream()
-                        .map(row -> Map.entry(
-                                row.getString(0),
-                                type(number) instanceof DecimalType
-                                        ? row.getDecimal(1)
-                                        : row.getDecimal(1)
-                                                .setScale(MAX_DIGITS, RoundingMode.HALF_UP)
-                                                .stripTrailingZeros()))
-                        .toList()))
-                .orElse(UnitTotals.NONE);
-    }
-
-    private Optional<org.apache.spark.sql.Column> unit(Column number) {
-        return stored(number.name())
-                .flatMap(any -> UnitColumns.of(source.contract(), number.name()))
-                .flatMap(unit -> stored(unit.name()))
-                .map(unit -> coalesce(col(unit.name()).cast("string"), lit("")));
+    private Dataset<Row> current() {
+        return report.lastSnapshots(since(from));
     }
 
     Optional<Column> category() {
@@ -179,14 +144,9 @@ final class SummedRows {
         return senders.getOrDefault(fileId, "");
     }
 
-    /** Where the period before begins: it has as many months as the report, or else as many days. */
+    /** Where the period before begins. */
     Optional<LocalDate> beginBefore() {
-        return from.flatMap(first -> to.map(last -> {
-            LocalDate end = last.plusDays(1);
-            ChronoUnit unit =
-                    first.getDayOfMonth() == 1 && end.getDayOfMonth() == 1 ? ChronoUnit.MONTHS : ChronoUnit.DAYS;
-            return first.minus(unit.between(first, end), unit);
-        }));
+        return source.extent().beginBefore().filter(any -> source.hasTime());
     }
 
     /** Whether a month is whole in the report, and the month before it was read whole. */
@@ -230,17 +190,43 @@ final class SummedRows {
     }
 
     private List<Cell> cellsOf(Dataset<Row> some) {
+        Map<String, org.apache.spark.sql.Column> lastTimes = new HashMap<>();
+        List<org.apache.spark.sql.Column> aggregates = new ArrayList<>();
+        for (int i = 0; i < totals(); i++) {
+            Figure figure = figure(i);
+            if (figure.is(Measure.Summary.LAST)) {
+                String last = "_last" + i;
+                lastTimes.put(
+                        last,
+                        max(when(figure.value().isNotNull(), micros))
+                                .over(Window.partitionBy(col(CuratedRows.FILE_ID), day)));
+                figure.aggregates(micros.equalTo(col(last)), max(last)).forEach(aggregates::add);
+            } else {
+                figure.aggregates(lit(true), rules.isSnapshots() ? max(micros) : lit(0L))
+                        .forEach(aggregates::add);
+            }
+        }
         return some
+                .withColumns(lastTimes)
                 .groupBy(col(CuratedRows.FILE_ID), day)
-                .agg(count(lit(1)), sums(lit(true)).toArray(org.apache.spark.sql.Column[]::new))
+                .agg(count(lit(1)), aggregates.toArray(org.apache.spark.sql.Column[]::new))
                 .collectAsList()
                 .stream()
-                .map(row -> new Cell(
-                        row.getString(0),
-                        sender(row.getString(0)),
-                        Optional.ofNullable(row.getLocalDate(1)),
-                        Sums.of(row, 2, width())))
+                .map(this::cell)
                 .toList();
+    }
+
+    private Cell cell(Row row) {
+        String sender = sender(row.getString(0));
+        Total.Part count = new Total.Part(Figure.read(row, 3).asOf(), row.getLong(2), BigDecimal.ZERO, BigDecimal.ZERO);
+        List<Total> totals = IntStream.range(0, totals())
+                .mapToObj(i -> rules.total(figure(i).measure(), sender, Figure.read(row, 3 + i * Figure.WIDTH)))
+                .toList();
+        return new Cell(
+                row.getString(0),
+                sender,
+                Optional.ofNullable(row.getLocalDate(1)),
+                new Sums(rules.total(Measure.ROWS, sender, count), totals));
     }
 
     /** The categories with the largest totals; the name of rows without one is empty. */
@@ -248,30 +234,53 @@ final class SummedRows {
         if (category().isEmpty()) {
             return List.of();
         }
-        org.apache.spark.sql.Column isCounted =
-                from.map(first -> day.geq(lit(first))).orElse(lit(true));
-        org.apache.spark.sql.Column isEarlier = not(isCounted);
-        List<org.apache.spark.sql.Column> figures =
-                new ArrayList<>(sums(isCounted).toList());
-        figures.set(0, figures.get(0).as("_total"));
-        figures.add(count_if(isEarlier));
-        sums(isEarlier).forEach(figures::add);
+        List<org.apache.spark.sql.Column> figures = new ArrayList<>();
+        for (boolean isBefore : List.of(false, true)) {
+            for (int i = 0; i < totals(); i++) {
+                figure(i).aggregates(counts(i, isBefore), lit(0L)).forEach(figures::add);
+            }
+        }
         return since(firstRead())
                 .groupBy(coalesce(col(category().get().name()).cast("string"), lit(""))
                         .as("_name"))
-                .agg(count_if(isCounted), figures.toArray(org.apache.spark.sql.Column[]::new))
+                .agg(
+                        sum(when(counts(0, false), figure(0).value())).as("_total"),
+                        figures.toArray(org.apache.spark.sql.Column[]::new))
                 .orderBy(abs(col("_total")).desc(), col("_name"))
                 .limit(MAX_CATEGORIES)
                 .collectAsList()
                 .stream()
-                .map(row -> new Group(row.getString(0), Sums.of(row, 1, width()), Sums.of(row, 2 + width(), width())))
+                .map(row -> new Group(row.getString(0), plain(row, 2), plain(row, 2 + totals() * Figure.WIDTH)))
                 .toList();
+    }
+
+    private Sums plain(Row row, int first) {
+        return new Sums(
+                Total.NONE,
+                IntStream.range(0, totals())
+                        .mapToObj(i -> Total.plain(figure(i).measure(), Figure.read(row, first + i * Figure.WIDTH)))
+                        .toList());
+    }
+
+    /** Whether a row counts in a total of the report, or of the period before. */
+    private org.apache.spark.sql.Column counts(int total, boolean isBefore) {
+        if (!rules.takesLast(figure(total).measure())) {
+            return from.map(first -> day.lt(lit(first))).orElse(lit(false)).equalTo(isBefore);
+        }
+        List<Cell> own =
+                cells().stream().filter(cell -> isBefore(cell) == isBefore).toList();
+        Total all = own.stream().map(cell -> cell.sums().of(total)).reduce(Total.NONE, Total::plus);
+        return concat_ws("/", col(CuratedRows.FILE_ID), micros)
+                .isin(own.stream()
+                        .flatMap(cell -> cell.sums().of(total).within(all).parts().values().stream()
+                                .map(part -> cell.fileId() + "/" + part.asOf()))
+                        .toArray());
     }
 
     /** File, day, description and value of the rows in which the first of the {@link #measures} is farthest from zero. */
     List<Row> largest(List<Column> describing, int limit) {
-        org.apache.spark.sql.Column value = value(measures().get(0));
-        return since(from)
+        org.apache.spark.sql.Column value = measures().get(0).value();
+        return current()
                 .filter(value.isNotNull())
                 .select(
                         col(CuratedRows.FILE_ID),
@@ -290,10 +299,10 @@ final class SummedRows {
     }
 
     /** Lowest value, mean and highest value of each column, one after the other. */
-    Row ranges(List<Measure> numbers) {
-        return since(from)
+    Row ranges(List<Figure> numbers) {
+        return current()
                 .select(numbers.stream()
-                        .map(this::value)
+                        .map(Figure::value)
                         .flatMap(value -> Stream.of(min(value), avg(value), max(value)))
                         .toArray(org.apache.spark.sql.Column[]::new))
                 .first();
@@ -305,30 +314,8 @@ final class SummedRows {
                 .and(to.map(last -> day.leq(lit(last))).orElse(lit(true))));
     }
 
-    private Stream<org.apache.spark.sql.Column> sums(org.apache.spark.sql.Column condition) {
-        Stream<org.apache.spark.sql.Column> values = columns.isEmpty()
-                ? Stream.of(lit(BigDecimal.ONE))
-                : measures().stream().map(this::value);
-        Stream<org.apache.spark.sql.Column> ones = isSplit()
-                ? measures().stream().map(measure -> when(measure.includes(), lit(BigDecimal.ONE)))
-                : Stream.empty();
-        return Stream.concat(values, ones).map(value -> sum(when(condition, value)));
-    }
-
-    private org.apache.spark.sql.Column value(Measure measure) {
-        return when(measure.includes(), exact(measure.column()));
-    }
-
-    /** Sums of decimals do not depend on the order of the rows, and those of integers don't overflow. */
-    private org.apache.spark.sql.Column exact(Column column) {
-        DataType type = type(column);
-        return type instanceof DecimalType
-                ? col(column.name())
-                : col(column.name()).try_cast(type.equals(DataTypes.LongType) ? "decimal(19,0)" : "decimal(34,12)");
-    }
-
     /** As it is stored, which is wider than declared if older files have more decimals. */
-    DataType type(Column column) {
-        return rows.schema().apply(column.name()).dataType();
+    DataType type(String column) {
+        return rows.schema().apply(column).dataType();
     }
 }

@@ -1,37 +1,43 @@
 package io.landfall.report.query;
 
+import static org.apache.spark.sql.functions.count;
+
+import io.landfall.contract.internal.total.Total;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
-import org.apache.spark.sql.Row;
 
-/** How many rows a group has, and their sum for each column that adds up. */
-record Sums(long rows, List<BigDecimal> totals) {
-    static final Sums NONE = new Sums(0, List.of());
+/** How many rows a group has, and their total for each {@link Figure}. */
+record Sums(Total count, List<Total> totals) {
+    static final Sums NONE = new Sums(Total.NONE, List.of());
 
-    /** Reads a count and the sums that follow it. */
-    static Sums of(Row row, int first, int columns) {
-        return new Sums(
-                row.getLong(first),
-                IntStream.rangeClosed(first + 1, first + columns)
-                        .mapToObj(i -> row.isNullAt(i) ? BigDecimal.ZERO : row.getDecimal(i))
-                        .toList());
+    long rows() {
+        return count.rows();
     }
 
-    BigDecimal total(int column) {
-        return totals.isEmpty() ? BigDecimal.ZERO : totals.get(column);
+    Total of(int figure) {
+        return totals.isEmpty() ? Total.NONE : totals.get(figure);
+    }
+
+    /** Zero if there is none. */
+    BigDecimal total(int figure) {
+        return of(figure).value().orElse(BigDecimal.ZERO);
     }
 
     Sums plus(Sums other) {
-        return new Sums(
-                rows + other.rows,
-                IntStream.range(0, Math.max(totals.size(), other.totals.size()))
-                        .mapToObj(i -> total(i).add(other.total(i)))
-                        .toList());
+        return combine(other, Total::plus);
     }
 
     Sums minus(Sums other) {
-        return plus(new Sums(
-                -other.rows, other.totals.stream().map(BigDecimal::negate).toList()));
+        return combine(other, Total::minus);
+    }
+
+    private Sums combine(Sums other, BinaryOperator<Total> operator) {
+        return new Sums(
+                operator.apply(count, other.count),
+                IntStream.range(0, Math.max(totals.size(), other.totals.size()))
+                        .mapToObj(i -> operator.apply(of(i), other.of(i)))
+                        .toList());
     }
 }

@@ -45,7 +45,7 @@ final class TotalTables {
             Supplier<ExcusedPeriods> excused) {
         this.spark = spark;
         this.source = source;
-        this.rows = new SummedRows(source, rows.ofAllDays());
+        this.rows = new SummedRows(source, rows);
         this.expected = expected;
         this.excused = excused;
     }
@@ -71,8 +71,8 @@ final class TotalTables {
                 table(
                         "_file_id STRING, _sender STRING",
                         source.sealed().stream()
-                                .map(entry -> RowFactory.create(
-                                        entry.file().fileId(), entry.sender().orElse(null)))
+                                .map(file -> RowFactory.create(
+                                        file.id(), file.sender().isEmpty() ? null : file.sender()))
                                 .toList());
             default -> throw new IllegalArgumentException("there is no table " + name);
         };

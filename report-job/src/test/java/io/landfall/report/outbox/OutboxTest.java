@@ -14,6 +14,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,8 +36,8 @@ class OutboxTest {
         Files.writeString(folder.resolve("patients/notes.txt"), "of a person");
         Files.writeString(folder.resolve("patients/broken.json"), "{");
 
-        outbox.remove(new FileRef("patients", FILE.fileId(), 2, FILE.name()), ARRIVED);
-        outbox.remove(new FileRef("nothing-yet", FILE.fileId(), 2, FILE.name()), ARRIVED);
+        outbox.remove(new FileRef("patients", FILE.fileId(), 2, FILE.name()), Set.of(), ARRIVED);
+        outbox.remove(new FileRef("nothing-yet", FILE.fileId(), 2, FILE.name()), Set.of(), ARRIVED);
 
         try (Stream<Path> left = Files.list(folder.resolve("patients"))) {
             assertThat(left.map(path -> path.getFileName().toString()))

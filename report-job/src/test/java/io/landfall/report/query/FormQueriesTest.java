@@ -9,6 +9,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.report.form.ReportRefusedException;
+import io.landfall.report.ledger.DatasetFiles;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -109,7 +110,7 @@ class FormQueriesTest {
                 FormFolder.read(forms, "letter"),
                 contract,
                 new ReportBinding("letter", Map.of(), options, ReportBinding.When.ASKED, Optional.empty()),
-                List.of(),
+                DatasetFiles.of(contract, List.of()),
                 Extent.ALL,
                 "en");
         return new FormQueries(SPARK.session(), new org.apache.hadoop.fs.Path("/"), source);

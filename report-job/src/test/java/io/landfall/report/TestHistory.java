@@ -1,0 +1,140 @@
+package io.landfall.report;
+
+import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Part;
+import io.landfall.contract.ledger.RangeResult;
+import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.message.Message;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A dataset of stock with a history that is written change by change, without the job's rules. */
+final class TestHistory {
+    static final String CONTRACT = """
+            apiVersion: v3.1.0
+            kind: DataContract
+            id: stock
+            name: Stock
+            version: 1.0.0
+            status: active
+            schema:
+              - name: rows
+                properties:
+                  - {name: ordered, logicalType: date}
+                  - {name: booked, logicalType: timestamp, logicalTypeOptions: {defaultTimezone: Europe/Moscow}}
+                  - {name: item, businessName: Item, logicalType: string}
+                  - {name: quantity, businessName: Quantity, logicalType: integer}
+                  - {name: price, businessName: Price, logicalType: number, customProperties: [{property: landfall.unit, value: EUR}]}
+            customProperties:
+              - {property: landfall.report, value: {form: table-totals, columns: {time: ordered}}}
+              - {property: landfall.overview, value: {time: booked, category: item}}
+              - {property: landfall.senders, value: [{name: North}, {name: South}, {name: East}]}
+            """;
+
+    private final Path folder;
+    private final TestWarehouse warehouse;
+    private DatasetContract contract;
+    private long number;
+
+    TestHistory(Path folder, String yaml) throws IOException {
+        this.folder = folder;
+        this.warehouse = new TestWarehouse(folder.resolve("hdfs"));
+        write(HistoryLayout.IN_FORCE, new byte[0]);
+        this.contract = apply(yaml);
+    }
+
+    /** The contract with a series, unless that is empty. */
+    static String contract(String series) {
+        return CONTRACT + (series.isEmpty() ? "" : "  - {property: landfall.series, value: " + series + "}\n");
+    }
+
+    DatasetContract apply(String yaml) throws IOException {
+        byte[] document = ContractReader.complete(Files.writeString(folder.resolve("stock.odcs.yaml"), yaml));
+        contract = ContractReader.read("stock.odcs.yaml", document);
+        write(Layout.contract("stock", contract.sha256()), document);
+        return contract;
+    }
+
+    TestWarehouse warehouse() {
+        return warehouse;
+    }
+
+    /** Accepts rows of item, quantity and price that were booked at a time in Moscow, and ordered in January. */
+    Version accept(String name, int generation, String sender, String time, String... rows) throws IOException {
+        FileRef file = TestWarehouse.file("stock", name, generation);
+        LocalDateTime booked = LocalDateTime.parse(time);
+        String part = warehouse.part(
+                file,
+                0,
+                "SELECT DATE '2026-01-05' AS ordered, TIMESTAMPTZ '" + time
+                        + ":00+03' AS booked, i AS item, q::BIGINT AS quantity, p::DOUBLE AS price" + " FROM (VALUES ("
+                        + String.join("), (", rows) + ")) t(i, q, p)");
+        LedgerEntry entry = LedgerEntry.of(UnitRef.of(file), file)
+                .contract(contract.version(), contract.sha256())
+                .time(LedgerEntry.SEALED, booked.toInstant(ZoneOffset.UTC))
+                .ranges(List.of(new RangeResult(
+                        0,
+                        0,
+                        1,
+                        new RowCounts(rows.length, rows.length, 0, 0),
+                        Map.of(),
+                        List.of(new Part(Part.Kind.CURATED, part, rows.length, 0)))))
+                .build();
+        warehouse.write(entry);
+        Version version = Version.of(
+                entry,
+                new Version.Facts(
+                        sender, Optional.of(new Span(booked, booked)), Optional.of(booked), Optional.empty()));
+        return commit(version.with(version.decision().to(Decision.Status.ACCEPTED, "")), RowSet.NONE);
+    }
+
+    Version commit(Version version, RowSet ended) throws IOException {
+        number++;
+        write(
+                HistoryLayout.change("stock", number),
+                Json.bytes(new Change(
+                        number,
+                        new Change.Cause(Change.Kind.ARRIVAL, "", Instant.EPOCH, "", Message.NONE, 0),
+                        contract.sha256(),
+                        List.of(),
+                        List.of(version),
+                        List.of(),
+                        List.of(new Change.Rows(version.id(), ended, RowSet.NONE, RowSet.NONE)),
+                        List.of(new Place(
+                                version.stored().file(),
+                                version.stored().unit(),
+                                Place.Outcome.READ,
+                                version.id(),
+                                false)),
+                        new Effect(List.of(new Effect.Slice(
+                                version.sender(), "", version.facts().span(), 1, 0, 0, List.of()))))));
+        return version;
+    }
+
+    private void write(String path, byte[] content) throws IOException {
+        Path target = warehouse.root().resolve(path);
+        Files.createDirectories(target.getParent());
+        Files.write(target, content);
+    }
+}
