@@ -21,7 +21,7 @@ final class RenamedSenderTest {
             LinkedOffices linked = new LinkedOffices(offices);
             assertThat(offices.ask("GET", link, "").body()).contains("Nord");
             linked.revoke("Nord");
-            assertThat(offices.ask("GET", link, "").statusCode()).isEqualTo(404);
+            assertThat(offices.ask("GET", link, "").statusCode()).isEqualTo(410);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.landfall.bot.web.WebServer;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.KeptRows;
@@ -215,6 +216,9 @@ class WebPagesTest {
             assertThat(files.filter(file -> file.toString().contains("inbox") && Files.isRegularFile(file)))
                     .hasSize(1);
         }
+        assertThat(put("/inbox/plan.csv?new=true", "x").statusCode()).isEqualTo(204);
+        assertThat(folder.resolve("inbox").resolve(InboxNames.newMarker("plan.csv")))
+                .exists();
     }
 
     @Test
