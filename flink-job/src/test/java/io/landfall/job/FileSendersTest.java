@@ -171,7 +171,7 @@ class FileSendersTest {
     void holdsAFileInASendersFolderThatHasRowsWithTheMarkOfAnother() throws Exception {
         LedgerEntry held = drop("sales", "north/marked.csv", "N-21,2026-01-01\nS-22,2026-01-02\nS-23,");
         assertThat(held.question().orElseThrow().text().english())
-                .isEqualTo("This file is from Север, but 1 row is marked as from South. Should it be stored?");
+                .isEqualTo("This file has 1 row of other senders. What shall count?");
 
         LedgerEntry stored = answer(held, "store");
         assertThat(values(stored, "office")).containsExactly("Север", "Север");
@@ -198,7 +198,7 @@ class FileSendersTest {
         LedgerEntry plain = job.closed("keyed", "north/a.csv", 1);
         for (LedgerEntry held : List.of(plain, job.closed("keyed", "north/south.zip", 1), next(partly))) {
             assertThat(held.question().orElseThrow().text().english())
-                    .contains("from Север, but 1 row has the same key (invoice) as in «South/a.csv»");
+                    .contains("has the keys of 1 row of another sender, in \"South/a.csv\"");
         }
         assertThat(answer(next(partly), "refuse").failure().orElseThrow().reason())
                 .isEqualTo("refused");
@@ -235,7 +235,7 @@ class FileSendersTest {
                 "_file,_generation,_row,invoice,day\nSouth/jan.csv,1,3,A3,2026-01-02\n"
                         .getBytes(StandardCharsets.UTF_8));
         LedgerEntry sameBytes = drop("apart", "north/copy.csv", rows);
-        LedgerEntry sameDelivery = drop("apart", "north/jan.csv", "B1,2026-01-01\nB2,2026-01-20");
+        
 
         assertThat(sameBytes.question().map(Question::kind)).contains(Question.Kind.REPLACES);
         assertThat(job.closed("apart", "north/apart.rejects.csv", 1)
@@ -244,7 +244,9 @@ class FileSendersTest {
                         .message())
                 .contains("no file South/jan.csv is stored");
         LedgerEntry added = answer(sameBytes, "add");
-        assertThat(counting("apart")).containsExactlyInAnyOrder(south.file(), sameDelivery.file(), added.file());
+        assertThat(counting("apart")).containsExactlyInAnyOrder(south.file(), added.file());
+        LedgerEntry sameDelivery = drop("apart", "north/jan.csv", "B1,2026-01-01\nB2,2026-01-20");
+        assertThat(counting("apart")).containsExactlyInAnyOrder(south.file(), sameDelivery.file());
     }
 
     private static List<FileRef> counting(String dataset) throws Exception {

@@ -104,11 +104,10 @@ class ReplacementTest {
         send("asked", "march.csv", sales("north", 3, 10));
         Question question = send("asked", "fixed.csv", corrected()).question().orElseThrow();
 
-        assertThat(question.text().english())
-                .contains(
-                        "«march.csv»",
-                        "1 row changed, 0 added, 1 removed, 18 the same",
-                        "«amount» 210.00 → 229.50 (+19.50)");
+        assertThat(question.text().english()).contains("repeats 18 rows of \"march.csv\"");
+        assertThat(question.choices())
+                .extracting(choice -> choice.label().english())
+                .contains("Replace: 1 row changed, 1 row removed, amount +19.50");
         assertThat(question.choices().get(0).rows())
                 .containsExactly(
                         List.of("≠", "5", "north", "2026-03-05", "10.50 → 40.50"),
@@ -164,7 +163,7 @@ class ReplacementTest {
                         .orElseThrow()
                         .text()
                         .english())
-                .contains("20 rows changed");
+                .contains("repeats 20 rows");
         answer("keyed", "april.csv", "add");
 
         assertThat(send("keyed", "may.csv", sales("north", 5, 12)).failure()).isEmpty();
@@ -234,13 +233,8 @@ class ReplacementTest {
                         .get(0)
                         .path(),
                 new byte[20]);
-        assertThat(send("damaged", "fixed.csv", corrected())
-                        .question()
-                        .orElseThrow()
-                        .text()
-                        .english())
-                .contains("can't be read");
-        answer("damaged", "fixed.csv", "replace");
+        assertThat(send("damaged", "fixed.csv", corrected()).notes()).anyMatch(note -> note.contains("can't be read"));
+        command("replace", "damaged", "fixed.csv", Map.of("other", "march.csv"));
 
         assertThat(counting("damaged")).containsExactly("fixed.csv");
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
-import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.reading.Question;
@@ -89,20 +88,20 @@ class WorkbooksTest {
         LedgerEntry text = drop("twice", "a.csv", csv("A,1.50\nB,0.30000000000000004"));
         LedgerEntry copy = drop("twice", "a.xlsx", book(HEADER + "A,1.5\nB,0.3"));
         LedgerEntry split = drop("twice", "b.xlsx", book(HEADER + "A,1.5", HEADER + "B,0.3"));
-        assertRepeats(copy, "a.csv (CSV)");
-        assertRepeats(split, "a.csv (CSV)");
+        assertRepeats(copy, "a.csv");
+        assertRepeats(split, "a.csv");
         assertThat(rows(drop("twice", "c.xlsx", book(HEADER + "A,1.5\nB,0.4")))).hasSize(2);
         assertThat(drop("twice", "b.csv", csv("A,1.5\nB,0.3")).question().map(Question::kind))
                 .contains(Question.Kind.REPLACES);
 
         assertThat(answer(copy, "refuse").failure().orElseThrow().reason()).isEqualTo("refused");
-        assertThat(rows(answer(split, "store"))).containsExactly("A|1.5|M1", "B|0.3|M2");
+        assertThat(rows(answer(split, "add"))).containsExactly("A|1.5|M1", "B|0.3|M2");
         send("reprocess", text, Map.of());
         assertThat(rows(next(text))).hasSize(2);
     }
 
     @Test
-    void comparesLongFilesByTheirFirstRowsAndTheirLength() throws Exception {
+    void comparesLongFilesRowByRow() throws Exception {
         String lines = IntStream.range(0, 3_000)
                 .mapToObj(n -> "the shop with the number " + n + ",7\n")
                 .collect(Collectors.joining());
@@ -113,7 +112,7 @@ class WorkbooksTest {
                         .orElseThrow()
                         .text()
                         .english())
-                .contains("replace «long.xlsx»", "1 added");
+                .contains("repeats 3,000 rows of \"long.xlsx\"");
     }
 
     @Test
@@ -131,7 +130,7 @@ class WorkbooksTest {
         assertRepeats(second, "many/l.csv");
         assertRepeats(job.closed("twice", "many/k.xlsx", 1), "alone.csv");
         assertRepeats(drop("twice", "m.xlsx", book(HEADER + "M,1")), "many/m.csv");
-        assertThat(rows(answer(second, "store"))).containsExactly("L|1.0|M1");
+        assertThat(rows(answer(second, "add"))).containsExactly("L|1.0|M1");
     }
 
     @Test
@@ -143,16 +142,12 @@ class WorkbooksTest {
 
         new EraseCopies(hdfs).erase(text);
         assertRepeats(drop("twice", "w2.csv", csv("W,1")), "w.xlsx");
-        new EraseCopies(hdfs).erase(book);
-        assertThat(hdfs.exists(
-                        Layout.content("twice", book.layout().orElseThrow().rowDigest())))
-                .isFalse();
     }
 
     @Test
-    void hasNoDigestIfDuplicatesAreStoredOrNoRowIs() throws Exception {
-        assertThat(List.of(drop("both", "a.csv", csv("A,1")), drop("twice", "bad.csv", csv(",1"))))
-                .allMatch(entry -> entry.layout().orElseThrow().rowDigest().isEmpty());
+    void storesTheSameRowsTwiceIfTheContractStoresDuplicates() throws Exception {
+        drop("both", "a.csv", csv("A,1"));
+        assertThat(rows(drop("both", "a.xlsx", book(HEADER + "A,1")))).hasSize(1);
     }
 
     @Test
@@ -227,7 +222,7 @@ class WorkbooksTest {
                 .as("%s", entry)
                 .get()
                 .asString()
-                .contains("the same rows as " + other);
+                .contains("repeats", "of \"" + other);
     }
 
     private static String property(String name, String value) {

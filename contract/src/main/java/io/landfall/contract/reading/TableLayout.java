@@ -16,7 +16,7 @@ import java.util.Map;
  *
  * @param tables one for each entry of the file or sheet that has rows, in order
  * @param answers the answers that it depends on, by {@link Question#id()}
- * @param rowDigest equal for files with the same rows, whatever their formats; empty if the file is not compared by its rows
+ * @param rowDigest what release 1.1 compared files by; empty in newer layouts
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TableLayout(

@@ -210,6 +210,16 @@ public final class Hdfs implements ContractFiles {
         publish(path(from), to);
     }
 
+    /**
+     * Moves a published file to a free name; missing folders are made.
+     *
+     * @throws FileAlreadyExistsException if the name is taken
+     */
+    public void moveNew(String from, String to) throws IOException {
+        files.mkdirs(path(to).getParent());
+        context.rename(path(from), path(to), Rename.NONE);
+    }
+
     /** Writes a small file in one go, in place of what bore its name. */
     public void write(String below, byte[] content) throws IOException {
         Path temporary = temporary(below);

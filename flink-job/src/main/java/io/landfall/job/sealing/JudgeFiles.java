@@ -6,6 +6,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
+import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
@@ -18,6 +19,7 @@ import io.landfall.engine.storage.Footers;
 import io.landfall.engine.storage.HeldParts;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.event.OversizedNote;
+import io.landfall.job.landing.commit.Reprocessing;
 import io.landfall.job.landing.history.FileHistory;
 import io.landfall.job.unusual.FindUnusual;
 import java.io.IOException;
@@ -81,6 +83,17 @@ final class JudgeFiles {
                     .ifPresent(figures -> candidates.add(new FindUnusual.Candidate(file, entry.rows(), figures)));
         }
         Map<String, FindUnusual.Verdict> verdicts = comparison.judge(manifest, contract(manifest), candidates);
+        Optional<Reprocessing> following =
+                Reprocessing.of(hdfs, manifest.unit()).filter(Reprocessing::follows);
+        if (following.isPresent()) { // its rows count already, and stay as usual or unusual as they were
+            verdicts = Map.of(
+                    manifest.unit().file().fileId(),
+                    new FindUnusual.Verdict(
+                            following.get().source().codedNotes().stream()
+                                    .filter(Unusual::isReason)
+                                    .toList(),
+                            Optional.empty()));
+        }
         for (int place = 0; place < entries.size(); place++) {
             LandedFile file = manifest.files().get(place);
             FindUnusual.Verdict verdict = verdicts.get(file.file().fileId());

@@ -9,9 +9,8 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
-import io.landfall.contract.ledger.RangeResult;
-import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.history.rows.RowSummary;
 import io.landfall.engine.manifest.Manifest;
 import io.landfall.engine.storage.FileResult;
 import io.landfall.job.config.JobSettings;
@@ -19,9 +18,12 @@ import io.landfall.job.event.JsonTypeInformation;
 import io.landfall.job.event.StateNames;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.RecentManifests;
+import io.landfall.job.landing.claim.Claims;
+import io.landfall.job.landing.commit.CatchUp;
 import io.landfall.job.landing.history.FailUnit;
+import io.landfall.job.landing.history.FileHistory;
 import io.landfall.job.landing.history.WriteLedger;
-import io.landfall.job.sealing.replacement.Replacements;
+import io.landfall.job.landing.unit.LandUnit;
 import io.landfall.job.storage.SplitDone;
 import java.io.IOException;
 import java.time.Clock;
@@ -48,9 +50,8 @@ import org.apache.flink.util.Collector;
 public final class SealUnit extends KeyedProcessFunction<String, SplitDone, StageEvent>
         implements ResultTypeQueryable<StageEvent> {
     private static final long serialVersionUID = 1L;
-    private static final int FIRST = 3;
 
-    /** How long to wait until the next look at what SQL makes of a file, or at an earlier unit. */
+    /** How long to wait until the next look at what SQL makes of a file, or at an earlier generation. */
     private static final long LOOK_AGAIN_MILLIS = 50;
 
     private final JobSettings settings;
@@ -59,7 +60,7 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
     private transient JudgeFiles files;
     private transient WriteLedger ledger;
     private transient FailUnit failing;
-    private transient Replacements replacements;
+    private transient LandUnit landing;
     private transient SqlInBackground sql;
 
     /** Seals below the root of these settings. */
@@ -78,7 +79,7 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
         files = new JudgeFiles(hdfs);
         ledger = new WriteLedger(hdfs, clock);
         failing = new FailUnit(hdfs, clock);
-        replacements = new Replacements(hdfs, ledger);
+        landing = new LandUnit(settings, hdfs, clock);
         sql = new SqlInBackground(hdfs, settings);
     }
 
@@ -125,47 +126,54 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
 
     private void seal(SplitDone done, List<SplitDone> known, Context context, Collector<StageEvent> out)
             throws IOException {
-        List<LedgerEntry> entries;
+        Optional<Claims> sealed;
         try {
-            List<LedgerEntry> before = hdfs.ledger().entries(done.unit()).orElse(List.of());
-            if (before.isEmpty()) {
-                Manifest manifest = RecentManifests.read(hdfs, done.manifest());
-                DatasetContract contract = files.contract(manifest);
-                Map<String, FileResult> results = results(known);
-                if (!replacements.isReady(manifest, contract, results)) {
-                    lookAgain(context);
-                    return;
-                }
-                if (contract.sql().isPresent()) {
-                    Optional<Map<String, FileResult>> computed = sql.results(manifest, contract, results);
-                    if (computed.isEmpty()) {
-                        lookAgain(context);
-                        return;
-                    }
-                    computed.get()
-                            .forEach((id, after) -> results.merge(
-                                    id,
-                                    after,
-                                    (typed, any) -> after.plus(typed.findings()).plusFigures(typed.figures())));
-                }
-                List<LedgerEntry.Builder> judged = files.entries(manifest, results);
-                replacements.apply(manifest, contract, judged);
-                entries = ledger.write(done.unit(), judged);
-                if (contract.sql().isPresent()) {
-                    removeTyped(known);
-                }
-            } else {
-                ledger.leaveQueue(done.unit(), before);
-                entries = before;
+            Optional<List<LedgerEntry>> before = hdfs.ledger().entries(done.unit());
+            if (before.isPresent()) {
+                WriteLedger.leaveQueue(hdfs, done.unit(), before.get());
+                WriteLedger.events(before.get()).forEach(out::collect);
             }
+            sealed = before.isPresent()
+                    ? Optional.of(CatchUp.one(hdfs, done.unit().dataset()))
+                    : sealIfReady(done, known);
         } catch (IOException | RuntimeException e) {
             fail(done.unit(), LostFile.failure("sealing", e), out);
             splits.clear();
             return;
         }
-        replacements.forget(done.unit());
-        WriteLedger.events(entries).forEach(out::collect);
+        if (sealed.isEmpty()) {
+            lookAgain(context);
+            return;
+        }
+        landing.landAll(sealed.get()).forEach(out::collect);
         splits.clear();
+    }
+
+    private Optional<Claims> sealIfReady(SplitDone done, List<SplitDone> known) throws IOException {
+        if (new FileHistory(hdfs).awaitsEarlier(done.unit())) {
+            return Optional.empty();
+        }
+        Manifest manifest = RecentManifests.read(hdfs, done.manifest());
+        DatasetContract contract = files.contract(manifest);
+        Map<String, FileResult> results = results(known);
+        if (contract.sql().isPresent()) {
+            Optional<Map<String, FileResult>> computed = sql.results(manifest, contract, results);
+            if (computed.isEmpty()) {
+                return Optional.empty();
+            }
+            computed.get()
+                    .forEach((id, after) -> results.merge(
+                            id,
+                            after,
+                            (typed, any) -> after.plus(typed.findings()).plusFigures(typed.figures())));
+        }
+        Map<String, RowSummary> summaries = new HashMap<>();
+        results.forEach((id, result) -> result.summary().ifPresent(summary -> summaries.put(id, summary)));
+        Claims sealed = ledger.seal(done.unit(), files.entries(manifest, results), summaries);
+        if (contract.sql().isPresent()) {
+            removeTyped(known);
+        }
+        return Optional.of(sealed);
     }
 
     private void lookAgain(Context context) {
@@ -195,8 +203,9 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
     }
 
     private void fail(UnitRef unit, Failure why, Collector<StageEvent> out) throws IOException {
-        replacements.forget(unit);
+
         WriteLedger.events(failing.fail(unit, why)).forEach(out::collect);
+        landing.landAll(CatchUp.one(hdfs, unit.dataset())).forEach(out::collect);
     }
 
     /** Results by file; those of a file in several splits come together. */
@@ -205,24 +214,10 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
         Map<String, FileResult> results = new HashMap<>();
         for (SplitDone split : known) {
             for (FileResult file : split.files()) {
-                results.merge(file.file().fileId(), file, SealUnit::together);
+                results.merge(file.file().fileId(), file, FileResult::followedBy);
             }
         }
         return results;
-    }
-
-    private static FileResult together(FileResult first, FileResult next) {
-        List<RangeResult> ranges = new ArrayList<>(first.ranges());
-        ranges.addAll(next.ranges());
-        List<RejectedLine> rejects = new ArrayList<>(first.firstRejects());
-        rejects.addAll(next.firstRejects());
-        return new FileResult(first.file(), ranges, rejects.subList(0, Math.min(FIRST, rejects.size())))
-                .plus(first.findings())
-                .plus(next.findings())
-                .plusFigures(first.figures())
-                .plusFigures(next.figures())
-                .sketched(first.sketch())
-                .sketched(next.sketch());
     }
 
     private static StageEvent progress(SplitDone done, List<SplitDone> known) {

@@ -19,6 +19,7 @@ import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.ClaimedFile;
+import io.landfall.job.landing.commit.CatchUp;
 import io.landfall.job.landing.copy.ClearInbox;
 import io.landfall.job.landing.copy.CopyEarly;
 import java.io.IOException;
@@ -37,6 +38,7 @@ public final class Landing {
     /** Claims the generations of settled files. */
     public static AsyncFunction<ArrivalNotice, Claims> claim(JobSettings settings) {
         return new BlockingAsyncFunction<>(settings, CLAIMS_AT_ONCE, hdfs -> {
+            CatchUp.beginIfNew(hdfs);
             ClaimFiles files = new ClaimFiles(hdfs);
             DatasetsEvent datasets = new DatasetsEvent(hdfs);
             CopyEarly early = new CopyEarly(settings, hdfs);
@@ -45,9 +47,12 @@ public final class Landing {
                     early.offer(file);
                     return List.of();
                 }
-                return notice instanceof ContractsSeen seen
-                        ? List.of(new Claims(List.of(), List.of(datasets.event(seen.number()))))
-                        : List.of(claim(files, notice, settings.inbox()));
+                if (notice instanceof ContractsSeen seen) {
+                    List<Claims> all = new ArrayList<>(CatchUp.all(hdfs));
+                    all.add(0, new Claims(List.of(), List.of(datasets.event(seen.number()))));
+                    return all;
+                }
+                return List.of(claim(files, notice, settings.inbox()));
             };
         });
     }

@@ -7,7 +7,6 @@ import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.RowDigest;
 import io.landfall.engine.inspection.ScanInPassing;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.source.BytesOriginal;
@@ -251,13 +250,10 @@ public final class CopyFiles {
         String sha256 = Hashes.sha256(content);
 
         Original original = new BytesOriginal(content);
-        CopiedFile read = new FindSender(claim, contract, rangeBytes)
+        return new FindSender(claim, contract, rangeBytes)
                 .read(
                         new CopiedFile(file, sha256, Optional.empty(), Optional.empty(), Optional.empty(), List.of()),
                         original);
-        return read.inspection().isPresent()
-                ? read.inspected(RowDigest.added(read.inspection().get(), contract, original))
-                : read;
     }
 
     /** The copy that an earlier generation left. */

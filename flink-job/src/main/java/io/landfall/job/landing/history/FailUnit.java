@@ -42,7 +42,7 @@ public final class FailUnit {
     public List<LedgerEntry> fail(UnitRef unit, Failure why) throws IOException {
         Optional<List<LedgerEntry>> before = hdfs.ledger().entries(unit);
         if (before.isPresent()) {
-            ledger.leaveQueue(unit, before.get());
+            WriteLedger.leaveQueue(hdfs, unit, before.get());
             return before.get();
         }
         Optional<Claim> claim = LostFile.read(hdfs, Layout.claim(unit), Claim.class);
@@ -65,7 +65,7 @@ public final class FailUnit {
                             .toList());
         }
         if (unit.isOfMany() || !hdfs.exists(Layout.queue(unit))) {
-            ledger.leaveQueue(unit, List.of());
+            WriteLedger.leaveQueue(hdfs, unit, List.of());
             return List.of();
         }
         return ledger.write(

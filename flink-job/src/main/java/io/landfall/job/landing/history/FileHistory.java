@@ -6,10 +6,9 @@ import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.manifest.Manifest;
 import io.landfall.job.landing.Claim;
-import io.landfall.job.landing.LostFile;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -33,6 +32,7 @@ public final class FileHistory {
     private static final Map<String, Shared> SHARED = new ConcurrentHashMap<>();
     private static final String LEDGER = ".jsonl";
     private static final int UNITS_KEPT = 2;
+    private static final Duration LANDING_TIMEOUT = Duration.ofSeconds(30);
 
     private final Hdfs hdfs;
 
@@ -54,7 +54,6 @@ public final class FileHistory {
         private final FileIndex sealed;
         private final OpenUnits open;
         private final Object claims = new Object();
-        private final Object contents = new Object();
 
         /** Entries of the units that were asked for last. */
         private final Map<UnitRef, SealedUnit> entries = new LinkedHashMap<>(8, 0.75f, true) {
@@ -79,11 +78,6 @@ public final class FileHistory {
     /** Locked by what claims files of a dataset, so that no two versions of a file both become one generation. */
     public Object claimLock(String dataset) {
         return shared(dataset).claims;
-    }
-
-    /** Locked by what finds out whether a content is there already and enters it. */
-    public Object contentLock(String dataset) {
-        return shared(dataset).contents;
     }
 
     /**
@@ -197,7 +191,7 @@ public final class FileHistory {
         }
     }
 
-    /** Sealed units of many files that may hold these files or contents. */
+    /** Sealed units of many files that may hold these files. */
     public Map<String, List<UnitRef>> sealedUnits(String dataset, Collection<String> hashes) throws IOException {
         FileIndex index = shared(dataset).sealed;
         synchronized (index) {
@@ -207,18 +201,10 @@ public final class FileHistory {
     }
 
     /** Takes up a unit of many files that was just sealed. */
-    void sealed(UnitRef unit, List<LedgerEntry> entries) throws IOException {
+    public void sealed(UnitRef unit, List<LedgerEntry> entries) throws IOException {
         FileIndex index = shared(unit.dataset()).sealed;
         synchronized (index) {
             index.add(hdfs, unit, entries);
-        }
-    }
-
-    /** Takes up what a unit of many files that has just landed holds. */
-    public void landed(Manifest manifest) {
-        OpenUnits open = shared(manifest.unit().dataset()).open;
-        synchronized (open) {
-            open.landed(manifest);
         }
     }
 
@@ -252,102 +238,26 @@ public final class FileHistory {
     }
 
     /**
-     * Who holds contents in units of many files.
-     *
-     * @param files the file that has each content, by SHA-256; it is not its holder
+     * Whether an earlier generation of a unit's file is still on its way. A claim that does not land soon is passed over, since the
+     * job that made it may be lost.
      */
-    public Map<String, ContentHolder> holders(String dataset, Map<String, FileRef> files) throws IOException {
-        Map<String, List<ContentHolder>> candidates = new HashMap<>();
-        OpenUnits open = shared(dataset).open;
-        synchronized (open) {
-            open.refresh(hdfs);
-            for (String sha256 : files.keySet()) {
-                candidates.put(
-                        sha256,
-                        new ArrayList<>(open.holder(hdfs, sha256).stream().toList()));
+    public boolean awaitsEarlier(UnitRef unit) throws IOException {
+        for (int generation = unit.isOfMany() ? 0 : unit.file().generation() - 1; generation >= 1; generation--) {
+            FileRef file = new FileRef(unit.dataset(), unit.file().fileId(), generation, "");
+            UnitRef earlier = openUnit(file).map(Claim::unit).orElse(UnitRef.of(file));
+            boolean isOnItsWay = hdfs.exists(Layout.queue(earlier))
+                    || hdfs.modified(Layout.claim(earlier))
+                            .filter(Instant.now().minus(LANDING_TIMEOUT)::isBefore)
+                            .isPresent();
+            Optional<LedgerEntry> entry = entry(file);
+            if (entry.isEmpty() && isOnItsWay) {
+                return true;
             }
-        }
-        for (Map.Entry<String, List<UnitRef>> units :
-                sealedUnits(dataset, files.keySet()).entrySet()) {
-            for (UnitRef unit : units.getValue()) {
-                addHolders(unit, units.getKey(), candidates);
+            if (entry.filter(closed -> closed.status() == Status.SEALED).isPresent()) {
+                break;
             }
-        }
-        Map<String, ContentHolder> holders = new HashMap<>();
-        for (Map.Entry<String, FileRef> file : files.entrySet()) {
-            for (ContentHolder holder : candidates.getOrDefault(file.getKey(), List.of())) {
-                if (isOther(holder.file(), file.getValue()) && counts(holder.file(), file.getKey())) {
-                    holders.put(file.getKey(), holder);
-                }
-            }
-        }
-        return holders;
-    }
-
-    /** The files in units of many that have one of these row digests, whether their rows count or not. */
-    public List<RowHolder> rowHolders(String dataset, Set<String> digests) throws IOException {
-        List<RowHolder> holders = new ArrayList<>();
-        OpenUnits open = shared(dataset).open;
-        synchronized (open) {
-            open.refresh(hdfs);
-            holders.addAll(open.rowHolders(hdfs));
-        }
-        for (UnitRef unit : sealedUnits(dataset, digests).values().stream()
-                .flatMap(List::stream)
-                .distinct()
-                .toList()) {
-            hdfs.ledger()
-                    .entries(unit)
-                    .orElse(List.of())
-                    .forEach(entry -> RowHolder.of(entry).ifPresent(holders::add));
-        }
-        holders.removeIf(holder -> !digests.contains(holder.digest()));
-        return holders;
-    }
-
-    private void addHolders(UnitRef unit, String sha256, Map<String, List<ContentHolder>> candidates)
-            throws IOException {
-        for (LedgerEntry entry : hdfs.ledger().entries(unit).orElse(List.of())) {
-            if (entry.sha256().equals(sha256)
-                    && entry.status() == Status.SEALED
-                    && entry.raw().isPresent()) {
-                candidates
-                        .computeIfAbsent(sha256, any -> new ArrayList<>())
-                        .add(new ContentHolder(entry.file(), entry.raw().get()));
-            }
-        }
-    }
-
-    private static boolean isOther(FileRef one, FileRef other) {
-        return !one.key().equals(other.key());
-    }
-
-    /** Whether a generation's rows count, or will if all goes well, and no newer content of its file takes their place. */
-    public boolean counts(FileRef holder, String sha256) throws IOException {
-        boolean open = isOpen(holder);
-        Optional<LedgerEntry> entry = entry(holder);
-        boolean alive = entry.isPresent() ? isKept(entry.get()) : open;
-        for (int generation = holder.generation() + 1; alive; generation++) {
-            FileRef later = new FileRef(holder.dataset(), holder.fileId(), generation, holder.name());
-            boolean claimed = hdfs.exists(Layout.claim(UnitRef.of(later)));
-            Optional<LedgerEntry> next = entry(later);
-            if (next.isEmpty()) {
-                return !claimed || keepsContent(later, sha256);
-            }
-            Status status = next.get().status();
-            alive = !status.decides()
-                    || (status == Status.SEALED && next.get().sha256().equals(sha256));
         }
         return false;
-    }
-
-    /** Whether a generation that was just claimed reads this content again. */
-    boolean keepsContent(FileRef file, String sha256) throws IOException {
-        Optional<Claim> claim = LostFile.read(hdfs, Layout.claim(UnitRef.of(file)), Claim.class);
-        Optional<LedgerEntry> content = claim.isPresent() ? source(claim.get()) : entry(file);
-        return content.filter(entry ->
-                        entry.status() != Status.WITHDRAWN && entry.sha256().equals(sha256))
-                .isPresent();
     }
 
     /** The entry whose raw copy a claim reads again, if it does. */
@@ -356,12 +266,6 @@ public final class FileHistory {
         return claim.reprocess().isEmpty()
                 ? Optional.empty()
                 : entry(claim.reprocess().get().source(file));
-    }
-
-    private boolean isKept(LedgerEntry entry) throws IOException {
-        return entry.status() == Status.SEALED
-                && !entry.sealedAt()
-                        .isBefore(hdfs.ledger().keptSince(entry.file().dataset()));
     }
 
     /** The newest generation before this one whose rows count, if there is one. */

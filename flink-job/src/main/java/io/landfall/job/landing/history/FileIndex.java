@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the sealed units of many files that hold a file or a content. Its entries lie on HDFS in a few sorted {@linkplain
+ * Finds the sealed units of many files that hold a file. Its entries lie on HDFS in a few sorted {@linkplain
  * IndexSegment segments}; only those of the newest files are in memory. It can always be made again from the ledger. Not
  * safe for several threads.
  */
@@ -40,7 +40,7 @@ final class FileIndex {
     /**
      * An index of a dataset.
      *
-     * @param mostInMemory entries, two or three a file
+     * @param mostInMemory entries, two a file
      * @param mostInSegment entries; larger segments are not merged, since that takes memory
      */
     FileIndex(String dataset, int mostInMemory, int mostInSegment) {
@@ -88,8 +88,7 @@ final class FileIndex {
         List<long[]> pairs = new ArrayList<>();
         for (LedgerEntry entry : entries) {
             pairs.add(new long[] {number(entry.file().fileId()), id});
-            RowHolder.of(entry).ifPresent(rows -> pairs.add(new long[] {number(rows.digest()), id}));
-            if (!entry.sha256().isEmpty()) {
+            if (!entry.sha256().isEmpty()) { // release 1.1 looks for contents here after a rollback
                 pairs.add(new long[] {number(entry.sha256()), id});
             }
         }
@@ -121,10 +120,10 @@ final class FileIndex {
     }
 
     /**
-     * The sealed units that may hold these files or contents, by the id or hash that was asked for. Hashes are compared by
+     * The sealed units that may hold these files, by the id or hash that was asked for. Hashes are compared by
      * their beginning, so the ledger has to confirm it.
      *
-     * @param hashes file ids, SHA-256 or row digests, in hex
+     * @param hashes file ids or SHA-256, in hex
      */
     Map<String, List<UnitRef>> find(Hdfs hdfs, Collection<String> hashes) throws IOException {
         Map<Long, Set<Long>> found;

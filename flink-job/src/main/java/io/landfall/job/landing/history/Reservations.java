@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps the next generation of a file free for the entry that ends it, while the unit that replaces it is being sealed.
+ * Keeps the next generation of a file free for the entry that ends it, while its change is being committed.
  * A reservation is a claim that is never landed.
  */
 public final class Reservations {
@@ -40,40 +40,37 @@ public final class Reservations {
                 .map(command -> new UnitRef(claim.about(), command.substring(PREFIX.length())));
     }
 
-    /**
-     * Reserves a generation after all others, also after one that is being processed again; the same one if it is repeated.
-     *
-     * @return empty if the file no longer counts with this content, or soon may not
-     */
-    public Optional<FileRef> reserve(LedgerEntry old, UnitRef owner) throws IOException {
-        FileRef file = old.file();
-        releaseUnused(file.dataset(), file.fileId());
-        while (true) {
-            FileHistory.OfFile known = history.of(file.dataset(), file.fileId());
-            boolean isStable = old.unit().equals(owner.id())
-                    || known.newestSealed()
-                            .filter(entry -> entry.sha256().equals(old.sha256()))
-                            .isPresent();
-            for (int generation : known.open()) {
-                FileRef open = new FileRef(file.dataset(), file.fileId(), generation, file.name());
-                Optional<UnitRef> reserved = ownerOf(open);
-                if (reserved.equals(Optional.of(owner))) {
-                    return Optional.of(open);
-                }
-                isStable &= generation <= file.generation()
-                        || (reserved.isEmpty() && history.keepsContent(open, old.sha256()));
-            }
-            if (!isStable) {
-                return Optional.empty();
-            }
-            FileRef next = new FileRef(file.dataset(), file.fileId(), known.next(), file.name());
-            if (hdfs.writeNew(Layout.claim(UnitRef.of(next)), Json.bytes(claim(next, old, owner)))) {
-                if (history.entry(next).isEmpty()) {
-                    return Optional.of(next);
-                }
-                hdfs.delete(Layout.claim(UnitRef.of(next))); // claimed and closed by others meanwhile
+    /** A generation of a file that is reserved. Any writer may use it, since only one can commit the next change. */
+    public Optional<FileRef> find(FileHistory.OfFile known) throws IOException {
+        for (int generation : known.closed().isEmpty() ? List.<Integer>of() : known.open()) {
+            FileRef open = generation(known, generation);
+            if (ownerOf(open).isPresent()) {
+                return Optional.of(open);
             }
         }
+        return Optional.empty();
+    }
+
+    /**
+     * Reserves the next generation of a closed file; empty if that is taken by now.
+     *
+     * @param owner the id of the unit that is being sealed, if one is
+     */
+    public Optional<FileRef> reserve(FileHistory.OfFile known, Optional<String> owner) throws IOException {
+        FileRef next = generation(known, known.next());
+        Claim claim = claim(next, known.newest().orElseThrow(), new UnitRef(next.dataset(), owner.orElse(next.key())));
+        if (hdfs.writeNew(Layout.claim(claim.unit()), Json.bytes(claim))) {
+            if (history.entry(next).isEmpty()) {
+                return Optional.of(next);
+            }
+            hdfs.delete(Layout.claim(claim.unit())); // claimed and closed by others meanwhile
+        }
+        return Optional.empty();
+    }
+
+    private static FileRef generation(FileHistory.OfFile known, int number) {
+        FileRef file = known.newest().orElseThrow().file();
+        return new FileRef(file.dataset(), file.fileId(), number, file.name());
     }
 
     private static Claim claim(FileRef next, LedgerEntry old, UnitRef owner) {

@@ -6,15 +6,15 @@ import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.manifest.Manifest;
-import io.landfall.job.landing.LostFile;
-import io.landfall.job.landing.history.ContentHolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 import org.apache.hadoop.fs.Path;
 
@@ -38,19 +38,14 @@ public final class EraseCopies {
             hdfs.delete(corrections.get().path());
             hdfs.delete(RawCopy.single(folder(corrections.get().path())).path()); // the table that they came in
         }
-        boolean isHolder = entry.status() != Status.DUPLICATE;
-        if (isHolder && !entry.sha256().isEmpty()) {
-            String content = Layout.content(entry.file().dataset(), entry.sha256());
-            // A file that waited or failed may have the content that another one holds.
-            if (LostFile.read(hdfs, content, ContentHolder.class)
-                    .filter(holder ->
-                            !holder.file().fileId().equals(entry.file().fileId()))
-                    .isEmpty()) {
-                hdfs.delete(content);
-            }
+        // A duplicate that was read has a copy of its own.
+        boolean isHolder = entry.status() != Status.DUPLICATE || entry.timings().containsKey(LedgerEntry.LANDED);
+        // Releases up to 1.1 kept the name of a file under its hashes.
+        for (String hash : List.of(
+                entry.sha256(), entry.layout().map(TableLayout::rowDigest).orElse(""))) {
+            hdfs.delete(Layout.content(entry.file().dataset(), hash));
         }
         if (!unit.isOfMany()) {
-            SameRows.erase(hdfs, entry);
             hdfs.deleteFolder(Layout.raw(unit, date));
             return;
         }

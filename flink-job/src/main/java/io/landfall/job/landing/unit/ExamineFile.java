@@ -13,7 +13,6 @@ import io.landfall.contract.sender.Senders;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.InspectContent;
-import io.landfall.engine.inspection.RowDigest;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.Original;
@@ -79,12 +78,6 @@ final class ExamineFile {
                     copied.inspection().orElseThrow(),
                     new FindSender(claim, contract, rangeBytes).answers(copied, copied.sender()));
             checkRows(inspection, contract);
-            if (raw.isPresent() && !claim.keepsLayout()) {
-                inspection = RowDigest.added(
-                        inspection,
-                        contract,
-                        hdfs.original(raw.get(), copied.claimed().bytes()));
-            }
             for (Inspection.EntryCompanion inside : inspection.companions()) {
                 came.removeIf(
                         companion -> companion.name().equals(inside.companion().name()));

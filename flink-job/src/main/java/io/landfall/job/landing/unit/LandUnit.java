@@ -1,6 +1,5 @@
 package io.landfall.job.landing.unit;
 
-import io.landfall.contract.dataset.ArrivalRules.Duplicates;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.event.StageEvent;
@@ -8,6 +7,7 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
@@ -23,6 +23,8 @@ import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.QueuePointer;
 import io.landfall.job.landing.QueueSignal;
+import io.landfall.job.landing.claim.Claims;
+import io.landfall.job.landing.commit.Commits;
 import io.landfall.job.landing.copy.AllInputs;
 import io.landfall.job.landing.copy.CopiedFile;
 import io.landfall.job.landing.copy.CopyFile;
@@ -30,8 +32,6 @@ import io.landfall.job.landing.copy.CopyFiles;
 import io.landfall.job.landing.copy.InboxReader;
 import io.landfall.job.landing.copy.Inputs;
 import io.landfall.job.landing.copy.RawCopies;
-import io.landfall.job.landing.history.ContentHolder;
-import io.landfall.job.landing.history.FileHistory;
 import io.landfall.job.landing.history.WriteLedger;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -43,7 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -63,8 +63,7 @@ public final class LandUnit {
     private final Inputs inputs;
     private final CopyFiles copies;
     private final ExamineFile examining;
-    private final ContentHolders contents;
-    private final FileHistory history;
+    private final Object manifests = new Object();
     private final WriteLedger ledger;
     private final Semaphore inMemory = new Semaphore(UNITS_IN_MEMORY);
     private final Map<UnitRef, Boolean> done = new LinkedHashMap<>() {
@@ -90,8 +89,6 @@ public final class LandUnit {
         this.clock = clock;
         this.copies = new CopyFiles(hdfs, inputs, copy, settings.rangeBytes());
         this.examining = new ExamineFile(hdfs, new LandCompanions(copy, hdfs), rangeBytes);
-        this.contents = new ContentHolders(hdfs);
-        this.history = new FileHistory(hdfs);
         this.ledger = new WriteLedger(hdfs, clock);
     }
 
@@ -118,6 +115,15 @@ public final class LandUnit {
         inputs.remove(claim);
         synchronized (done) {
             done.put(claim.unit(), true);
+        }
+        return events;
+    }
+
+    /** Lands the claims that follow from a change; returns its events and theirs. */
+    public List<StageEvent> landAll(Claims following) throws IOException {
+        List<StageEvent> events = new ArrayList<>(following.events());
+        for (Claim claim : following.claims()) {
+            events.addAll(land(claim));
         }
         return events;
     }
@@ -152,7 +158,7 @@ public final class LandUnit {
         inMemory.acquireUninterruptibly();
         try {
             RawCopies copied = copies.copy(claim, contract, folder);
-            synchronized (history.contentLock(claim.unit().dataset())) { // the manifest enters the files' contents
+            synchronized (manifests) { // several batches of arrivals may land the same unit
                 Optional<Manifest> meanwhile = landedBefore(claim);
                 return meanwhile.isPresent() ? meanwhile.get() : commit(claim, contract, folder, copied);
             }
@@ -181,48 +187,49 @@ public final class LandUnit {
         if (splits.isEmpty()) {
             return manifest; // all that is to be known of it stands in the ledger
         }
-        hdfs.write(Layout.manifest(claim.unit(), claim.date()), manifest.bytes());
-        if (claim.unit().isOfMany()) {
-            history.landed(manifest);
+        if (!claim.unit().isOfMany()
+                && !Commits.of(hdfs).isInForce()) { // by this, release 1.1 recognises copies after a rollback
+            LandedFile file = files.get(0);
+            hdfs.write(
+                    Layout.content(claim.about(), file.sha256()),
+                    Json.bytes(Map.of("file", file.file(), "raw", file.raw())));
         }
+        hdfs.write(Layout.manifest(claim.unit(), claim.date()), manifest.bytes());
+
         return manifest;
     }
 
     /** Examines the files and keeps their copies. Only a file that goes on makes later ones with its content duplicates. */
     private List<LandedFile> landed(Claim claim, DatasetContract contract, String folder, RawCopies copied)
             throws IOException {
-        boolean skipsDuplicates = contract.arrival().duplicates() == Duplicates.SKIP && contents.mayRepeat(claim);
-        Map<String, ContentHolder> older =
-                new HashMap<>(skipsDuplicates ? contents.holders(claim.unit(), copied.files()) : Map.of());
-        Map<String, FileRef> holders = new HashMap<>();
-        older.forEach((sha256, holder) -> holders.put(sha256, holder.file()));
+        Map<FileRef, ExaminedFile> early = new HashMap<>();
+        for (CopiedFile file : contract.arrival().companions().isEmpty() ? List.<CopiedFile>of() : copied.files()) {
+            early.put(
+                    file.file(),
+                    examining.examine(claim, contract, file, copied.single())); // companions are part of the content
+        }
+        Function<CopiedFile, List<KeptCompanion>> companions = file -> Optional.ofNullable(early.get(file.file()))
+                .map(examined -> examined.companions().companions())
+                .orElse(file.companions());
+        KnownBytes known = new KnownBytes(hdfs, claim, contract);
+        Map<FileRef, LedgerEntry> older = known.inDataset(copied.files(), companions);
         Map<FileRef, FileRef> repeated = new HashMap<>();
         List<ExaminedFile> files = new ArrayList<>();
-        SameRows sameRows = new SameRows(hdfs, claim, copied.files());
         for (CopiedFile file : copied.files()) {
-            FileRef holder = file.isRefused() ? null : holders.get(file.sha256());
-            // Two offices may rightly send the same bytes. Sealing asks about files that are so alike.
-            Predicate<FileRef> isRepeated =
-                    other -> !contract.senders().areApart(file.file().name(), other.name());
-            if (holder != null && isRepeated.test(holder)) {
-                repeated.put(file.file(), holder);
-                files.add(ExaminedFile.stopped(file, Optional.empty(), file.companions()));
+            Optional<FileRef> holder = Optional.ofNullable(older.get(file.file()))
+                    .map(LedgerEntry::file)
+                    .or(() -> known.inUnit(file));
+            if (holder.isPresent()) {
+                repeated.put(file.file(), holder.get());
+                files.add(ExaminedFile.stopped(file, Optional.empty(), companions.apply(file)));
                 continue;
             }
-            ExaminedFile examined = sameRows.check(examining.examine(claim, contract, file, copied.single()));
+            ExaminedFile examined = early.containsKey(file.file())
+                    ? early.get(file.file())
+                    : examining.examine(claim, contract, file, copied.single());
             files.add(examined);
-            if (skipsDuplicates && examined.failure().isEmpty()) {
-                holders.putIfAbsent(file.sha256(), file.file());
-                if (!claim.unit().isOfMany()) {
-                    RawCopy place =
-                            claim.reprocess().isPresent() ? copied.single().orElseThrow() : RawCopy.single(folder);
-                    contents.enter(file, place)
-                            .filter(faster -> isRepeated.test(faster.file()))
-                            .ifPresent(faster -> {
-                                older.put(file.sha256(), faster);
-                                repeated.put(file.file(), faster.file());
-                            });
-                }
+            if (examined.failure().isEmpty()) {
+                known.goesOn(file);
             }
         }
         Map<String, RawCopy> raw = new HashMap<>(copied.keeper()
@@ -230,7 +237,9 @@ public final class LandUnit {
                         .filter(file -> file.isCopied() && !repeated.containsKey(file.file()))
                         .map(file -> file.file().key())
                         .collect(Collectors.toSet())));
-        older.values().forEach(holder -> raw.put(holder.file().key(), holder.raw()));
+        older.values()
+                .forEach(holder ->
+                        holder.raw().ifPresent(copy -> raw.put(holder.file().key(), copy)));
         List<LandedFile> landed = new ArrayList<>();
         for (ExaminedFile file : files) {
             Optional<FileRef> holder =
@@ -252,17 +261,20 @@ public final class LandUnit {
     /** Queues the unit for parsing; one of which no file goes on is closed at once. */
     private List<StageEvent> handOver(Manifest manifest) throws IOException {
         if (manifest.splits().isEmpty()) {
-            return ledger.close(
+            return landAll(ledger.seal(
                     manifest.unit(),
-                    manifest.files().stream().map(manifest::entry).toList());
+                    manifest.files().stream().map(manifest::entry).toList(),
+                    Map.of()));
         }
         QueuePointer pointer = new QueuePointer(Layout.manifest(manifest.unit(), manifest.date()));
         hdfs.write(Layout.queue(manifest.unit()), Json.bytes(pointer));
         QueueSignal.raise();
         if (hdfs.exists(Layout.ledger(manifest.unit()))) {
             // sealed while it was landed a second time: a pointer behind the seal would stand in the queue for ever
-            ledger.leaveQueue(
-                    manifest.unit(), hdfs.ledger().entries(manifest.unit()).orElse(List.of()));
+            WriteLedger.leaveQueue(
+                    hdfs,
+                    manifest.unit(),
+                    hdfs.ledger().entries(manifest.unit()).orElse(List.of()));
         }
         return manifest.files().stream()
                 .filter(LandedFile::goesOn)

@@ -7,6 +7,7 @@ import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.commit.MigratedUnits;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
 import io.landfall.job.landing.copy.Inputs;
 import java.io.EOFException;
@@ -39,6 +40,7 @@ public final class StoredInputs implements Inputs {
 
     /** Lands a claimed unit from these copies; see {@link LandUnit#land}. */
     public List<StageEvent> land(Claim claim, JobSettings settings) throws IOException {
+        MigratedUnits.mark(hdfs, claim.unit());
         return new LandUnit(settings, hdfs, Clock.systemUTC(), this).land(claim);
     }
 

@@ -1,0 +1,57 @@
+package io.landfall.job.landing.commit;
+
+import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.LegacyLayout;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.landing.LostFile;
+import io.landfall.job.landing.claim.Claims;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Brings histories up to date when the job starts, when contracts change, and after a failure. */
+public final class CatchUp {
+    private static final Logger LOG = LoggerFactory.getLogger(CatchUp.class);
+
+    private CatchUp() {}
+
+    /** Puts histories in force on a root that no earlier release has used. */
+    public static void beginIfNew(Hdfs hdfs) throws IOException {
+        if (!hdfs.exists(HistoryLayout.IN_FORCE)
+                && hdfs.names(Layout.LEDGER).isEmpty()
+                && !hdfs.exists(Layout.RAW + "/" + Layout.PROBE)
+                && !hdfs.exists(LegacyLayout.ARCHIVE)) {
+            hdfs.writeNew(HistoryLayout.IN_FORCE, new byte[0]);
+        }
+    }
+
+    /** Of all datasets that have a ledger. */
+    public static List<Claims> all(Hdfs hdfs) throws IOException {
+        List<Claims> all = new ArrayList<>();
+        for (String dataset : hdfs.names(Layout.LEDGER)) {
+            all.add(one(hdfs, dataset));
+        }
+        return all;
+    }
+
+    /** Of one dataset. Damage to it does not stop the job: its files fail with the reason. */
+    public static Claims one(Hdfs hdfs, String dataset) throws IOException {
+        if (FileRef.isDataset(dataset) && !dataset.equals(Layout.PROBE) && !dataset.equals(Layout.NO_DATASET)) {
+            try {
+                return Commits.of(hdfs).catchUp(dataset).passOn();
+            } catch (FileNotFoundException | UncheckedIOException e) {
+                LOG.error(
+                        "the history of {} is not up to date: {}",
+                        dataset,
+                        LostFile.failure("sealing", e).message());
+            }
+        }
+        return Committed.NOTHING.passOn();
+    }
+}
