@@ -8,6 +8,7 @@
 @import io.landfall.contract.event.EventData.Document
 @import io.landfall.bot.file.chat.FileCommandButton
 @import io.landfall.contract.ledger.RejectedLine
+@import io.landfall.contract.internal.history.FileStatus
 @import java.util.List
 @import java.util.Optional
 @param Texts texts
@@ -25,27 +26,28 @@
   <p class="back"><a href="/">${texts.get("files")}</a></p>
   <h1><bdi>${file.file().name()}</bdi></h1>
   <p class="${file.state()}"><span class="state">${file.label(texts)}</span> ${file.dataset()}@if(!file.sender().isEmpty()) · <bdi>${file.sender()}</bdi>@endif@if(file.bytes() > 0) · ${texts.bytes(file.bytes())}@endif</p>
+  <div class="marks">@template.marks(texts = texts, file = file)</div>
   @if(asked.isPresent())
     @template.question(texts = texts, asked = asked.get())
     @if(sharing > 1)
       <p><a href="/questions">${texts.get("question.shared", sharing)}</a></p>
     @endif
-  @elseif(file.state().equals("unusual") && successor.isEmpty())
+  @elseif(file.known().needsConfirmation())
     @template.unusual(texts = texts, file = file, inDataset = unusual)
   @elseif(!file.message().isEmpty())
     <p class="message">${List.of("waiting", "proposed").contains(file.state()) ? texts.get("waits-for") + " " : ""}${texts.said(file.message())}</p>
   @endif
-  @if(!remark.isEmpty() && successor.isEmpty())
+  @if(!remark.isEmpty())
     <p class="message">${remark}</p>
   @endif
   @if(successor.isPresent())
     <p class="message"><a href="/files/${successor.get().file().key()}">${texts.get("successor", successor.get().file().generation())}</a></p>
   @endif
-  @if(successor.isEmpty() && file.replacedBy().isPresent())
-    <div class="actions">
-      @template.replace(file = file, other = file.replacedBy().get(), label = texts.get("replace.undo"))
-      <button class="danger" data-post="/files/${file.file().key()}/withdraw" data-ask="${texts.get("withdraw.why")}">${texts.get("withdraw")}</button>
-    </div>
+  @if(successor.isEmpty() && file.is(FileStatus.REPLACED, FileStatus.LEFT_OUT, FileStatus.COPY_OF_WITHDRAWN))
+    <p class="message">${texts.get("version.not-counting")}</p>
+  @endif
+  @if(file.isGone())
+    <p class="actions"><button class="danger" data-post="/files/${file.file().key()}/withdraw" data-ask="${texts.get("withdraw.why")}">${texts.get("withdraw")}</button></p>
   @endif
   @if(file.state().equals("proposed"))
     <p class="actions">
@@ -74,7 +76,7 @@
   @endif
   @if(!file.rejects().isEmpty())
     <h2>${texts.get("why-rejected")}</h2>
-    @if(!file.state().equals("failed") || file.hasTooManyRejects())
+    @if(file.counts() || file.hasTooManyRejects())
       <p><a class="button" href="/rejects/${file.file().dataset()}/${file.file().fileId()}">${texts.get("rejects.correct")}</a></p>
     @endif
     <table>
@@ -103,11 +105,11 @@
       @endfor
     </p>
   @endif
-  @if(successor.isEmpty() && file.rows().stored() > 0 && List.of("stored", "partly", "unusual").contains(file.state()))
-    @template.picture.section(texts = texts, dataset = file.file().dataset(), file = file.file().key())
-    <section data-load="/rows/${file.file().dataset()}/${file.file().fileId()}/${file.file().generation()}">
+  @if(file.counts() && file.rows().stored() > 0)
+    @template.picture.section(texts = texts, dataset = file.file().dataset(), file = file.stored().key())
+    <section data-load="/rows/${file.file().dataset()}/${file.stored().fileId()}/${file.stored().generation()}">
       <h2>${texts.get("rows.first")}</h2>
-      <p><a href="/rows/${file.file().dataset()}/${file.file().fileId()}/${file.file().generation()}">${texts.get("show")}</a></p>
+      <p><a href="/rows/${file.file().dataset()}/${file.stored().fileId()}/${file.stored().generation()}">${texts.get("show")}</a></p>
     </section>
   @endif
   @if(!file.reading().lines().isEmpty())
@@ -129,6 +131,9 @@
       <p><a href="/rejects/${file.file().dataset()}/${file.file().fileId()}">${texts.get("rejects.made")}</a></p>
     @endif
   @endif
+  @if(generations.size() > 1 || file.known().kept().isPresent())
+    @template.versions(texts = texts, file = file, generations = generations)
+  @endif
   @if(!file.stages().isEmpty())
     <h2>${texts.get("stages")}</h2>
     <table>
@@ -137,39 +142,18 @@
       @endfor
     </table>
   @endif
-  @if(generations.size() > 1)
-    <h2>${texts.get("versions")}</h2>
-    <div class="wide" tabindex="0" role="region" aria-label="${texts.get("versions")}">
-    <table>
-      <thead><tr><th scope="col">${texts.get("version.number")}</th><th scope="col">${texts.get("state")}</th><th scope="col">${texts.get("time")}</th><th scope="col" class="number">${texts.get("stored")}</th><th scope="col" class="number">${texts.get("rejected")}</th><th scope="col">${texts.get("changed")}</th></tr></thead>
-      <tbody>
-        @for(int i = 0; i < generations.size(); i++)
-          !{FileView other = generations.get(i);}
-          <tr class="${other.state()}">
-            <td><a href="/files/${other.file().key()}" aria-current="${other.file().equals(file.file()) ? "page" : "false"}">${other.file().generation()}</a></td>
-            <td><span class="state">${other.label(texts)}</span></td>
-            <td>@if(other.since().isPresent())<time datetime="${texts.iso(other.since().get())}">${texts.iso(other.since().get())}</time>@endif</td>
-            <td class="number">${other.rows().read() > 0 ? texts.number(other.rows().stored()) : ""}</td>
-            <td class="number">${other.rows().read() > 0 ? texts.number(other.rows().quarantined()) : ""}</td>
-            <td>${i + 1 < generations.size() ? other.changes(generations.get(i + 1), texts) : ""}</td>
-          </tr>
-        @endfor
-      </tbody>
-    </table>
-    </div>
-  @endif
   @if(file.state().equals("working"))
     <p class="actions">
       <button class="danger" data-post="/files/${file.file().key()}/fail" data-ask="${texts.get("fail.why")}">${texts.get("fail")}</button>
     </p>
   @endif
-  @if(successor.isEmpty() && List.of("stored", "partly", "unusual", "empty", "failed", "asking").contains(file.state()))
+  @if(successor.isEmpty() && file.known().status().isPresent() && !file.is(FileStatus.WITHDRAWN, FileStatus.EXPIRED, FileStatus.RENAMED, FileStatus.CORRECTION, FileStatus.COPY))
     <h2>${texts.get("actions")}</h2>
-    @if(!options.senders().isEmpty() && !file.contract().isEmpty())
+    @if(!options.senders().isEmpty() && file.counts())
       @template.sender(texts = texts, file = file, names = options.senders())
     @endif
     <p class="actions">
-      <button data-post="/files/${file.file().key()}/reprocess">${texts.get("reprocess")}</button>
+      @if(file.counts() || file.is(FileStatus.FAILED, FileStatus.WAITS))<button data-post="/files/${file.file().key()}/reprocess">${texts.get("reprocess")}</button>@endif
       @if(file.reading().answered())
         @for(String scope : List.of("file", "all"))
           <button data-post="/files/${file.file().key()}/answer/reopen-${scope}" data-then="/questions">${texts.get("question.reopen." + scope)}</button>

@@ -3,6 +3,7 @@
 @import io.landfall.bot.file.FileGroup
 @import io.landfall.bot.file.page.FileList
 @import io.landfall.bot.file.FileView
+@import io.landfall.bot.file.Verdict
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.event.EventData.Dataset
 @import io.landfall.contract.layout.Layout
@@ -76,10 +77,12 @@
       <tbody>
         @for(FileView file : files)
           <tr class="${file.state()}" data-key="${file.file().key()}">
-            <td><a href="/files/${file.file().key()}"><bdi>${file.file().name()}</bdi></a>@if(!file.file().dataset().equals(Layout.NO_DATASET))<small><a href="/datasets/${file.file().dataset()}">${file.dataset()}</a>@if(!file.sender().isEmpty()) · <bdi>${file.sender()}</bdi>@endif</small>@endif</td>
+            <td><a href="/files/${file.file().key()}"><bdi>${file.file().name()}</bdi></a>@if(!file.file().dataset().equals(Layout.NO_DATASET))<small><a href="/datasets/${file.file().dataset()}">${file.dataset()}</a>@if(!file.sender().isEmpty()) · <bdi>${file.sender()}</bdi>@endif@if(file.known().is(Verdict.Role.EARLIER)) · ${texts.get("version", file.file().generation())}@endif</small>@endif</td>
             <td>@template.standing(texts = texts, file = file)
               @if(dismissals.containsKey(file.file().key()))
                 @template.remedies(texts = texts, file = file, dismissed = dismissals.get(file.file().key()))
+              @elseif(file.isGone())
+                <div class="remedies senders"><button class="danger" data-post="/files/${file.file().key()}/withdraw" data-ask="${texts.get("withdraw.why")}">${texts.get("withdraw")}</button></div>
               @endif</td>
             <td class="number" data-label="${texts.get("stored")}">${file.rows().read() > 0 ? texts.number(file.rows().stored()) : ""}</td>
             <td class="number" data-label="${texts.get("rejected")}">${file.rows().quarantined() > 0 ? texts.number(file.rows().quarantined()) : ""}</td>

@@ -1,4 +1,5 @@
 @import io.landfall.bot.file.FileView
+@import io.landfall.bot.file.ShownQuestion
 @import io.landfall.bot.overview.Needs
 @import io.landfall.bot.overview.OverviewTable
 @import io.landfall.bot.text.Texts
@@ -18,7 +19,11 @@
       @for(FileView file : needs.files())
         <li class="${file.state()}" data-key="${file.file().key()}">
           <div><a href="/files/${file.file().key()}"><bdi>${file.file().name()}</bdi></a> @template.standing(texts = texts, file = file)</div>
-          @template.remedies(texts = texts, file = file, dismissed = false)
+          @if(file.known().doubt().isPresent())
+            @template.answers(texts = texts, asked = ShownQuestion.of(file.known()).orElseThrow())
+          @else
+            @template.remedies(texts = texts, file = file, dismissed = false)
+          @endif
         </li>
       @endfor
       @if(needs.fileCount() > needs.files().size())
@@ -59,7 +64,12 @@
         <li class="senders"><div class="remedies"><button data-post="${home}/attribute">${texts.get("overview.recognise")}</button></div></li>
       @endif
     </ul>
-  @elseif(shown.isPresent())
+  @elseif(shown.isPresent() && needs.undecided().isEmpty())
     <p class="hint">${texts.get("overview.nothing")}</p>
+  @endif
+  @if(!needs.undecided().isEmpty())
+    <p class="message warning names">${texts.get("version.undecided")}
+      @for(FileView file : needs.undecided())<a href="/files/${file.file().key()}"><bdi>${file.file().name()}</bdi></a> @endfor
+    </p>
   @endif
 </section>

@@ -1,9 +1,11 @@
 @import io.landfall.bot.file.ShownQuestion
 @import io.landfall.bot.text.Texts
-@import io.landfall.contract.answer.Choices
 @import io.landfall.contract.reading.Question
 @param Texts texts
 @param ShownQuestion asked
+@if(asked.isDoubt())
+@template.doubt(texts = texts, asked = asked)
+@else
 <div class="question">
   @template.questionText(texts = texts, question = asked.question())
   !{boolean isDifference = asked.question().kind() == Question.Kind.REPLACES;}
@@ -15,7 +17,7 @@
         @template.choiceRows(texts = texts, choice = choice, isDifference = isDifference)
         <p class="actions">
           <button class="${choice.value().equals(Question.REFUSE) ? "danger" : "main"}" data-post="/files/${asked.file().key()}/answer/${asked.action(place, false)}">${isDifference ? texts.get("replace.answer." + choice.value()) : texts.get("question.choose", asked.count())}</button>
-          @if(Choices.canLast(asked.question(), choice))
+          @if(asked.canLast(place))
             <button data-post="/files/${asked.file().key()}/answer/${asked.action(place, true)}">${texts.get("question.lasting")}</button>
           @endif
         </p>
@@ -23,3 +25,4 @@
     @endfor
   </div>
 </div>
+@endif

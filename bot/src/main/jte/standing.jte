@@ -1,15 +1,17 @@
 @import io.landfall.bot.file.FileView
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.edit.FileHints
+@import io.landfall.contract.internal.history.FileStatus
 @import java.util.List
 @param Texts texts
 @param FileView file
 <span class="state">${file.label(texts)}</span>
 @if(file.state().equals("waiting"))
   <small>${texts.get("waits-for")} <bdi>${texts.said(file.message())}</bdi></small>
-@elseif(List.of("failed", "asking", "unusual").contains(file.state()) || file.replacedBy().isPresent())
+@elseif(file.is(FileStatus.FAILED, FileStatus.WAITS, FileStatus.AMBER))
   <small><bdi>${texts.said(file.message())}</bdi></small>
 @endif
+@template.marks(texts = texts, file = file)
 !{List<String> unknown = FileHints.unknownColumns(file.notes());}
 @if(!unknown.isEmpty())
   <small><a href="/files/${file.file().key()}#new-columns"><bdi>${texts.get("editor.new-columns", unknown.size(), String.join(", ", unknown.stream().limit(5).toList()))}</bdi></a></small>

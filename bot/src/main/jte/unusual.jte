@@ -1,6 +1,5 @@
 @import io.landfall.bot.file.FileView
 @import io.landfall.bot.text.Texts
-@import io.landfall.contract.answer.Replacing
 @param Texts texts
 @param FileView file
 @param long inDataset = 1L
@@ -13,9 +12,6 @@
   </ul>
   <p>${texts.get("unusual.advice")}</p>
   <div class="actions">
-    @for(String other : file.unusual().stream().flatMap(reason -> Replacing.resembled(reason).stream()).toList())
-      @template.replace(file = file, other = other, label = texts.get("replace.earlier"))
-    @endfor
     <button data-post="/files/${file.file().key()}/confirm" data-then="/?dataset=${file.file().dataset()}">${texts.get("unusual.confirm")}</button>
     <button class="danger" data-post="/files/${file.file().key()}/withdraw" data-ask="${texts.get("withdraw.why")}">${texts.get("withdraw")}</button>
     @if(inDataset > 1)

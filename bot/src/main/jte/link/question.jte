@@ -1,8 +1,10 @@
+@import io.landfall.bot.file.ShownQuestion
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.reading.Question
 @param Texts texts
 @param String address
-@param Question question
+@param ShownQuestion asked
+!{Question question = asked.question();}
 <p><strong>${texts.get("link.question")}</strong></p>
 @template.questionText(texts = texts, question = question)
 <form class="${question.kind() == Question.Kind.REPLACES ? "difference" : ""}" action="${address}/answer" method="post">
@@ -10,7 +12,7 @@
     !{Question.Choice choice = question.choices().get(place);}
     <div class="answer">
       @template.choiceRows(texts = texts, choice = choice, isDifference = question.kind() == Question.Kind.REPLACES)
-      <button class="sentence${choice.value().equals(Question.REFUSE) ? " danger" : ""}" name="choice" value="${place}">${texts.said(choice.label())}</button>
+      <button class="sentence${choice.value().equals(Question.REFUSE) ? " danger" : ""}" name="choice" value="${asked.choice(place)}">${texts.said(choice.label())}@if(asked.isDoubt() && place == 0) <b>(${texts.get("version.recommended")})</b>@endif</button>
     </div>
   @endfor
   <p class="problem" role="alert"></p>

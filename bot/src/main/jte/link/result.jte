@@ -13,7 +13,7 @@
     @template.receipt(receipt = shown.receipt().get())
     @if(state.equals("failed"))<p>${texts.get("link.again")}</p>@endif
   @elseif(shown.question().isPresent())
-    @template.link.question(texts = texts, address = address, question = shown.question().get())
+    @template.link.question(texts = texts, address = address, asked = shown.question().get())
   @elseif(state.equals("asking"))
     <p><strong>${texts.get("link.owner")}</strong></p>
     <p>${texts.get("link.owner.hint")}</p>

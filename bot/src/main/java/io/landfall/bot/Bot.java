@@ -8,7 +8,6 @@ import io.landfall.bot.deployment.Deployments;
 import io.landfall.bot.event.EventReaction;
 import io.landfall.bot.event.TakeEvents;
 import io.landfall.bot.file.Attention;
-import io.landfall.bot.file.ExpiredRows;
 import io.landfall.bot.file.chat.ReportNotifier;
 import io.landfall.bot.incoming.AnswerUpdates;
 import io.landfall.bot.incoming.StoreUpdates;
@@ -80,6 +79,7 @@ final class Bot implements AutoCloseable {
                 parts.datasets,
                 parts.histories,
                 parts.fileNotifier,
+                parts.fileCache,
                 parts.sendReceipts,
                 new MountNotifier(new Mounts(), parts.mails, parts.chats, parts.messages),
                 new ServiceNotifier(new Services(), parts.mails, parts.chats, parts.messages),
@@ -142,10 +142,6 @@ final class Bot implements AutoCloseable {
         return new FileDays(parts.database, parts.settings.rows(), parts.datasets, parts.changes::touch);
     }
 
-    ExpiredRows expiredRows() {
-        return new ExpiredRows(parts.datasets, parts.hdfs, parts.changes);
-    }
-
     /** Serves the pages on a port; 0 for any free one. */
     WebServer pages(int port) {
         return new WebServer(pages, parts.settings.web(), port);
@@ -193,7 +189,7 @@ final class Bot implements AutoCloseable {
         work("gone-documents", goneDocuments()::check);
         work("read-reports", readReports()::readNew);
         work("file-days", fileDays()::findNew);
-        work("expired-rows", expiredRows()::check);
+        workers.add(BackgroundWorker.start("files", parts.fileCache.signal(), parts.fileCache::update));
         workers.add(BackgroundWorker.start("schedules", parts.datasets.changes(), parts.watchDatasets::look));
         work("forget-updates", answerUpdates::forgetOld);
         work("forget-events", takeEvents::forgetOld);

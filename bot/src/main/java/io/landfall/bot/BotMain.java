@@ -10,6 +10,7 @@ import io.landfall.bot.event.ConsumeEvents;
 import io.landfall.bot.event.KafkaEventSink;
 import io.landfall.bot.metrics.BotMetrics;
 import io.landfall.bot.report.OutboxDocuments;
+import io.landfall.bot.service.InheritedAlarms;
 import io.landfall.bot.telegram.PollUpdates;
 import io.landfall.bot.telegram.TelegramApi;
 import io.landfall.bot.telegram.TokenRefusedException;
@@ -88,6 +89,7 @@ public final class BotMain {
                 bot.start(publisher);
                 bot.work("certificate", pages::renewCertificate);
                 bot.work("consume", events::takeNext);
+                bot.work("alarms", new InheritedAlarms(database, () -> reader(settings))::check);
                 bot.work("copy", () -> copies.write(database));
                 talk(settings, api, bot, registered, events, shutdown);
             }
@@ -197,6 +199,13 @@ public final class BotMain {
                         ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false",
                         ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, "2000",
                         ConsumerConfig.MAX_POLL_RECORDS_CONFIG, "200"),
+                new ByteArrayDeserializer(),
+                new ByteArrayDeserializer());
+    }
+
+    private static KafkaConsumer<byte[], byte[]> reader(BotSettings settings) {
+        return new KafkaConsumer<>(
+                Map.of(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, settings.kafka()),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer());
     }

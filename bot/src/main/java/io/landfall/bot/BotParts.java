@@ -8,6 +8,7 @@ import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.dataset.Histories;
 import io.landfall.bot.event.LastSeen;
 import io.landfall.bot.file.FileStates;
+import io.landfall.bot.file.cache.FileCache;
 import io.landfall.bot.file.chat.Digests;
 import io.landfall.bot.file.chat.FileNotifier;
 import io.landfall.bot.file.chat.OpenQuestions;
@@ -73,6 +74,7 @@ final class BotParts {
     final WebHdfsFiles hdfs;
     final Histories histories;
     final FileNotifier fileNotifier;
+    final FileCache fileCache;
     final WatchDatasets watchDatasets;
     final KeptTotals totals;
     final KeptFileTotals fileTotals;
@@ -126,7 +128,18 @@ final class BotParts {
         this.watchDatasets = new WatchDatasets(database, datasets, hdfs, totals, changes::touch, events, files, clock);
 
         this.fileNotifier =
-                new FileNotifier(files, digests, questions, datasets, chats, messages, settings.eraseAfter());
+                new FileNotifier(digests, questions, datasets, chats, messages, settings.eraseAfter(), clock);
+        this.fileCache = new FileCache(
+                database,
+                histories,
+                hdfs,
+                (transaction, before, now) -> {
+                    fileNotifier.show(transaction, before, now);
+                    sendReceipts.changed(transaction, now.file());
+                    transaction.afterCommit(changes::touch);
+                },
+                clock);
+        histories.onNews(fileCache::note);
         this.waitingFiles = new WaitingFiles(database, files, inbox, fileNotifier, changes, datasets);
     }
 }

@@ -194,21 +194,18 @@ class EveryRouteTest {
     @Test
     void aPersonWithAnotherDatasetSeesAndChangesNothingOfThisOne() throws Exception {
         FileRef file = OF_OTHERS.get(0);
-        offices.lone
-                .bot
-                .takeEvents()
-                .take(TestEvents.report(new EventData.ReportReady(
-                        file.fileId(),
-                        file.dataset(),
-                        "table-totals",
-                        Optional.empty(),
-                        LocalDate.EPOCH,
-                        LocalDate.EPOCH,
-                        FOREIGN,
-                        FOREIGN,
-                        1,
-                        List.of(TestEvents.document("pdf")),
-                        Optional.empty())));
+        offices.lone.job.take(TestEvents.report(new EventData.ReportReady(
+                file.fileId(),
+                file.dataset(),
+                "table-totals",
+                Optional.empty(),
+                LocalDate.EPOCH,
+                LocalDate.EPOCH,
+                FOREIGN,
+                FOREIGN,
+                1,
+                List.of(TestEvents.document("pdf")),
+                Optional.empty())));
         SecretCode login = SecretCode.random();
         offices.sql("insert into person values (7, 'Limited', 'SENDER', 'climate-hourly')");
         offices.sql("insert into web_login values (?, 7, '2100-01-01', false)", login.sha256());

@@ -45,16 +45,13 @@ final class LinkedOffices {
     }
 
     private void command(String verb, Map<String, String> arguments) {
-        offices.lone
-                .bot
-                .takeEvents()
-                .take(new StageEvent(
-                        UUID.randomUUID().toString(),
-                        Offices.DATASET,
-                        StageEvent.BOT,
-                        offices.lone.clock.instant(),
-                        0,
-                        new Command(verb, arguments, "test")));
+        offices.lone.job.take(new StageEvent(
+                UUID.randomUUID().toString(),
+                Offices.DATASET,
+                StageEvent.BOT,
+                offices.lone.clock.instant(),
+                0,
+                new Command(verb, arguments, "test")));
     }
 
     /** A file with seven stored rows, and a rejected one for each amount. */
@@ -145,6 +142,6 @@ final class LinkedOffices {
     }
 
     private void take(FileRef file, EventData data) {
-        offices.lone.bot.takeEvents().take(StageEvent.ofFile(file, offices.lone.clock.instant(), data));
+        offices.lone.job.take(StageEvent.ofFile(file, offices.lone.clock.instant(), data));
     }
 }

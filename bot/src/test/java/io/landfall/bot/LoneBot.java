@@ -33,6 +33,8 @@ final class LoneBot implements AutoCloseable {
     final FakeMessenger messenger = new FakeMessenger();
     final Database database;
     final Bot bot;
+    final TestJob job;
+    private final Optional<NameNodeStub> ownHdfs;
     private final SendMessages send;
 
     private static final ObjectMapper UPDATES = new ObjectMapper();
@@ -64,8 +66,10 @@ final class LoneBot implements AutoCloseable {
         this(folder, webHdfs, new WebAccess(webAddress, "127.0.0.1", Optional.empty()), rows, mail, chats);
     }
 
-    /** A bot whose pages are reached in this way. */
+    /** A bot whose pages are reached in this way. If no HDFS runs at the address, it gets one of its own. */
     LoneBot(Path folder, URI webHdfs, WebAccess web, RowsDatabase rows, MailAccount mail, Long... chats) {
+        ownHdfs = NameNodeStub.at(webHdfs).isPresent() ? Optional.empty() : Optional.of(NameNodeStub.of(folder));
+        NameNodeStub hdfs = ownHdfs.or(() -> NameNodeStub.at(webHdfs)).orElseThrow();
         BotSettings settings = new BotSettings(
                 "local",
                 TelegramServer.at(URI.create("http://127.0.0.1")),
@@ -81,7 +85,7 @@ final class LoneBot implements AutoCloseable {
                 "",
                 Duration.ofDays(7),
                 URI.create("hdfs://127.0.0.1/landfall"),
-                webHdfs,
+                hdfs.address(),
                 0,
                 web,
                 rows,
@@ -89,13 +93,14 @@ final class LoneBot implements AutoCloseable {
         database = TestDatabase.open(folder);
         TestEvents.keepDatasets(database);
         bot = new Bot(database, settings, clock);
+        job = new TestJob(hdfs, bot);
         send = bot.sendMessages(messenger);
     }
 
     /** Takes events and shows what follows from each. */
     void take(List<StageEvent> events) throws InterruptedException {
         for (StageEvent event : events) {
-            bot.takeEvents().take(event);
+            job.take(event);
             show();
         }
     }
@@ -157,5 +162,6 @@ final class LoneBot implements AutoCloseable {
     public void close() {
         bot.close();
         database.close();
+        ownHdfs.ifPresent(NameNodeStub::close);
     }
 }

@@ -4,10 +4,12 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.landfall.contract.json.Json;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,14 +19,36 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /** Answers what the pages ask of HDFS, from memory. The tests of the whole system ask a real one. */
 final class NameNodeStub implements AutoCloseable {
     private static final String ROOT = "/webhdfs/v1/landfall/";
+    private static final Map<Path, Map<String, byte[]>> BY_FOLDER = new ConcurrentSkipListMap<>();
+    private static final Map<URI, NameNodeStub> RUNNING = new ConcurrentSkipListMap<>();
 
-    private final Map<String, byte[]> files = new ConcurrentSkipListMap<>();
+    private final Map<String, byte[]> files;
     private final HttpServer server;
 
     NameNodeStub() throws IOException {
+        this(new ConcurrentSkipListMap<>());
+    }
+
+    /** One that has the files of earlier ones for the same folder, as after a restart. */
+    static NameNodeStub of(Path folder) {
+        try {
+            return new NameNodeStub(BY_FOLDER.computeIfAbsent(folder, any -> new ConcurrentSkipListMap<>()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The one that runs at an address. */
+    static Optional<NameNodeStub> at(URI address) {
+        return Optional.ofNullable(RUNNING.get(address));
+    }
+
+    private NameNodeStub(Map<String, byte[]> files) throws IOException {
+        this.files = files;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(ROOT, this::answer);
         server.start();
+        RUNNING.put(address(), this);
     }
 
     URI address() {
@@ -83,6 +107,7 @@ final class NameNodeStub implements AutoCloseable {
 
     @Override
     public void close() {
+        RUNNING.remove(address());
         server.stop(0);
     }
 }

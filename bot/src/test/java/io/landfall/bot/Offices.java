@@ -59,7 +59,7 @@ final class Offices implements AutoCloseable {
 
     final LoneBot lone;
     final List<StageEvent> published = new CopyOnWriteArrayList<>();
-    final NameNodeStub hdfs = new NameNodeStub();
+    final NameNodeStub hdfs;
     private final WebServer server;
     private final HttpClient client = HttpClient.newHttpClient();
     private int files;
@@ -83,6 +83,7 @@ final class Offices implements AutoCloseable {
     }
 
     private Offices(Path folder, String contract, MailAccount mail, Optional<URI> address) throws Exception {
+        hdfs = NameNodeStub.of(folder);
         lone = new LoneBot(
                 folder,
                 hdfs.address(),
@@ -151,7 +152,7 @@ final class Offices implements AutoCloseable {
                                 Optional.empty(),
                                 Optional.of(sender).filter(known -> !known.isEmpty())),
                         new EventData.FileSealed(file, counts, "1.0.0", "ledger/x.json", List.of(), List.of()))
-                .forEach(data -> lone.bot.takeEvents().take(StageEvent.ofFile(file, lone.clock.instant(), data)));
+                .forEach(data -> lone.job.take(StageEvent.ofFile(file, lone.clock.instant(), data)));
         return file;
     }
 

@@ -195,16 +195,13 @@ class OutdatedReportsTest {
 
     private void take(String id, EventData data) {
         offices.lone.clock.pass(Duration.ofSeconds(1));
-        offices.lone
-                .bot
-                .takeEvents()
-                .take(new StageEvent(
-                        id,
-                        id,
-                        StageEvent.FLINK_JOB,
-                        offices.lone.clock.instant(),
-                        EventType.of(data).sequence(),
-                        data));
+        offices.lone.job.take(new StageEvent(
+                id,
+                id,
+                StageEvent.FLINK_JOB,
+                offices.lone.clock.instant(),
+                EventType.of(data).sequence(),
+                data));
     }
 
     /** Presses the button, and returns the arguments of its command. */

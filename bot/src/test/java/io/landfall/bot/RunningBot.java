@@ -34,6 +34,8 @@ final class RunningBot implements AutoCloseable {
 
     final Database database;
     private final Bot bot;
+    private final NameNodeStub hdfs;
+    private final TestJob job;
     private final TelegramApi api;
     private final PollUpdates polling;
     private volatile Optional<Thread> poller = Optional.empty();
@@ -42,6 +44,7 @@ final class RunningBot implements AutoCloseable {
         // The events of the tests have just happened, whatever day it is.
         Clock clock = Clock.offset(
                 Clock.systemUTC(), Duration.between(Instant.now(), TestEvents.BEGIN.plus(Duration.ofMinutes(1))));
+        hdfs = NameNodeStub.of(folder);
         BotSettings settings = new BotSettings(
                 "local",
                 TelegramServer.at(address),
@@ -57,7 +60,7 @@ final class RunningBot implements AutoCloseable {
                 "",
                 Duration.ofDays(7),
                 URI.create("hdfs://127.0.0.1/landfall"),
-                URI.create("http://127.0.0.1:1"),
+                hdfs.address(),
                 0,
                 WebAccess.of(Settings.of(Map.of())),
                 new RowsDatabase("", ""),
@@ -65,6 +68,7 @@ final class RunningBot implements AutoCloseable {
         database = TestDatabase.open(folder);
         TestEvents.keepDatasets(database);
         bot = new Bot(database, settings, clock);
+        job = new TestJob(hdfs, bot);
         api = new TelegramApi(
                 settings.token(),
                 settings.api(),
@@ -109,7 +113,7 @@ final class RunningBot implements AutoCloseable {
 
     void take(StageEvent... events) {
         for (StageEvent event : events) {
-            bot.takeEvents().take(event);
+            job.take(event);
         }
     }
 
@@ -119,5 +123,6 @@ final class RunningBot implements AutoCloseable {
         bot.close();
         api.close();
         database.close();
+        hdfs.close();
     }
 }

@@ -245,7 +245,7 @@ class SenderLinkTest {
                 "working",
                 TestEvents.file("North/f.csv")));
         offices.store("south/a.csv", LinkedOffices.SOUTH, "2026-01-10", 1, 1);
-        offices.lone.bot.takeEvents().take(TestEvents.asks(TestEvents.file("North/e.csv")));
+        offices.lone.job.take(TestEvents.asks(TestEvents.file("North/e.csv")));
         put("f.csv", "", "x");
         offices.look();
         List<String> problems = new ArrayList<>();

@@ -147,7 +147,7 @@ class SenderMessagesTest {
     private void take(FileRef file, EventData data) {
         StageEvent event = StageEvent.ofFile(file, offices.lone.clock.instant(), data);
         taken.add(event);
-        offices.lone.bot.takeEvents().take(event);
+        offices.lone.job.take(event);
     }
 
     @Test
@@ -197,7 +197,7 @@ class SenderMessagesTest {
         seal(4, 0);
         restartAt("2026-03-01T14:00");
         offices.sql("delete from seen_event");
-        taken.forEach(offices.lone.bot.takeEvents()::take);
+        taken.forEach(offices.lone.job::take);
         assertThat(mails()).as("after reprocessing and a replay").isEmpty();
     }
 

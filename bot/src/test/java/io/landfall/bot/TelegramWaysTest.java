@@ -57,9 +57,9 @@ class TelegramWaysTest {
     void followsAGroupToItsNewIdAndWritesInItsTopics() throws Exception {
         try (LoneBot lone = new LoneBot(folder, GROUP);
                 TelegramApi api = api(server(Map.of()))) {
-            lone.bot.takeEvents().take(TestEvents.arrived(TestEvents.file("a.csv")));
+            lone.job.take(TestEvents.arrived(TestEvents.file("a.csv")));
             send(lone, api);
-            lone.bot.takeEvents().take(TestEvents.sealed(TestEvents.file("a.csv")));
+            lone.job.take(TestEvents.sealed(TestEvents.file("a.csv")));
             send(lone, api);
             assertThat(telegram.places).containsExactly(SUPERGROUP + "/0");
 
@@ -67,7 +67,7 @@ class TelegramWaysTest {
             write(lone, "/status", 8);
             write(lone, "/status", 0);
             write(lone, "/status", ScriptedTelegram.CLOSED_TOPIC);
-            lone.bot.takeEvents().take(TestEvents.arrived(TestEvents.file("b.csv")));
+            lone.job.take(TestEvents.arrived(TestEvents.file("b.csv")));
             send(lone, api);
             assertThat(telegram.places)
                     .isEqualTo(Stream.of(0, 7, 8, 0, 0, 7)
@@ -78,7 +78,7 @@ class TelegramWaysTest {
             lone.receive(
                     "{'update_id':99,'message':{'message_id':1,'date':1,'chat':{'id':-6,'type':'group'},'migrate_to_chat_id':-1006}}"
                             .replace('\'', '"'));
-            lone.bot.takeEvents().take(TestEvents.arrived(TestEvents.file("c.csv")));
+            lone.job.take(TestEvents.arrived(TestEvents.file("c.csv")));
             send(lone, api);
             assertThat(telegram.places).contains("-1006/0").doesNotContain("-6/0");
         }

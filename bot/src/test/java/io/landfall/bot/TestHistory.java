@@ -31,12 +31,18 @@ final class TestHistory {
         this.hdfs = hdfs;
         this.dataset = dataset;
         hdfs.write(HistoryLayout.IN_FORCE, "");
+        for (long number = 1; hdfs.read(HistoryLayout.change(dataset, number)).isPresent(); number++) {
+            state.apply(
+                    Json.read(hdfs.read(HistoryLayout.change(dataset, number)).orElseThrow(), Change.class));
+        }
     }
 
     /** Of a sealed file with a content of its own, without parts. The sender may be empty. */
     static LedgerEntry.Builder entry(FileRef file, String sender, long rows, Instant at) {
         return LedgerEntry.of(UnitRef.of(file), file)
-                .content(Optional.of(RawCopy.single("raw/" + file.key())), FileRef.idOf("", file.key()).repeat(4))
+                .content(
+                        Optional.of(RawCopy.single("raw/" + file.key())),
+                        FileRef.idOf("", file.key()).repeat(4))
                 .version(1_000, at)
                 .contract("1.0.0", "")
                 .sender(Optional.of(sender).filter(name -> !name.isEmpty()))
@@ -59,22 +65,49 @@ final class TestHistory {
     Change seal(LedgerEntry entry, Version.Facts facts, Effect effect) {
         write(entry);
         List<Version> before = state.versionsAt(entry.file().fileId());
-        Change adopted = Adoption.fold(state, List.of(entry), Instant.EPOCH, any -> facts).get(0);
+        Change adopted = Adoption.fold(state, List.of(entry), Instant.EPOCH, any -> facts)
+                .get(0);
         return commit(new Change(
                 state.number() + 1,
-                new Change.Cause(entry.status() == LedgerEntry.Status.WITHDRAWN ? Change.Kind.WITHDRAWAL : Change.Kind.ARRIVAL, entry.unit(), entry.sealedAt(), "", Message.NONE, 0),
-                "", adopted.units(), adopted.versions(),
-                before.stream().filter(old -> !state.version(old.id()).equals(Optional.of(old))).toList(),
-                List.of(), adopted.places(), effect));
+                new Change.Cause(
+                        entry.status() == LedgerEntry.Status.WITHDRAWN ? Change.Kind.WITHDRAWAL : Change.Kind.ARRIVAL,
+                        entry.unit(),
+                        entry.sealedAt(),
+                        "",
+                        Message.NONE,
+                        0),
+                "",
+                adopted.units(),
+                adopted.versions(),
+                before.stream()
+                        .filter(old -> !state.version(old.id()).equals(Optional.of(old)))
+                        .toList(),
+                List.of(),
+                adopted.places(),
+                effect));
     }
 
     /** Commits a change without ledger entries. */
-    Change commit(Change.Kind kind, Instant at, List<Version> versions, List<Change.Rows> rows, List<Place> places, Effect effect) {
+    Change commit(
+            Change.Kind kind,
+            Instant at,
+            List<Version> versions,
+            List<Change.Rows> rows,
+            List<Place> places,
+            Effect effect) {
         long number = state.number() + 1;
         return commit(new Change(
-                number, new Change.Cause(kind, "test-" + number, at, "", Message.NONE, 0), "", List.of(), versions,
-                versions.stream().flatMap(version -> state.version(version.id()).stream()).toList(),
-                rows, places, effect));
+                number,
+                new Change.Cause(kind, "test-" + number, at, "", Message.NONE, 0),
+                "",
+                List.of(),
+                versions,
+                versions.stream()
+                        .flatMap(version -> state.version(version.id()).stream())
+                        .toList(),
+                rows,
+                places,
+                effect));
     }
 
     Change commit(Change change) {

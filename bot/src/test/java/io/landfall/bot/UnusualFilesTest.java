@@ -32,11 +32,8 @@ class UnusualFilesTest {
     @TempDir
     private Path folder;
 
-    /** The seal overtakes the reasons, as it may on Kafka. */
     private static List<StageEvent> stored(FileRef file, List<Message> reasons) {
         return Stream.of(
-                        new EventData.FileSealed(
-                                file, ROWS, "1.0.0", "ledger/a.jsonl", List.of(), List.of(), !reasons.isEmpty()),
                         new EventData.FileValidated(
                                 file,
                                 ROWS,
@@ -45,7 +42,9 @@ class UnusualFilesTest {
                                 Message.inEnglish(reasons),
                                 reasons,
                                 Optional.empty(),
-                                Optional.empty()))
+                                Optional.empty()),
+                        new EventData.FileSealed(
+                                file, ROWS, "1.0.0", "ledger/a.jsonl", List.of(), List.of(), !reasons.isEmpty()))
                 .map(data -> StageEvent.ofFile(file, TestEvents.BEGIN, data))
                 .toList();
     }
@@ -65,7 +64,7 @@ class UnusualFilesTest {
         try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT)) {
             bot.take(stored(FILE, List.of(REASON)));
             assertThat(bot.messenger.shown)
-                    .hasSize(2)
+                    .hasSize(1)
                     .allMatch(text -> text.contains(" 1: ⚠️"))
                     .last()
                     .asString()
@@ -131,34 +130,6 @@ class UnusualFilesTest {
             assertThat(command(bot).arguments()).isEqualTo(Map.of("dataset", FILE.dataset(), "fileId", FILE.fileId()));
             bot.take(stored(CONFIRMED, List.of()));
             browser.await("tr.stored", "may.csv");
-        }
-    }
-
-    @Test
-    void aFileThatRepeatsAnotherReplacesItByAClickWhichCanBeUndone() throws Exception {
-        try (Browser browser = Browser.start(folder.resolve("profile"), false);
-                NameNodeStub hdfs = new NameNodeStub();
-                LoneBot bot = new LoneBot(folder, hdfs.address());
-                WebServer server = bot.bot.pages(0)) {
-            hdfs.write(Layout.sample(FILE), new TableSample(List.of(), List.of(), 0));
-            bot.take(stored(FILE, List.of(Message.of("unusual.repeats").with("file", "<b>\"first\".csv"))));
-            browser.driver().get("http://127.0.0.1:" + server.port() + "/");
-            browser.await("tr.unusual a", "See the difference").click();
-            browser.await("button", "Replace the earlier file").click();
-            assertThat(command(bot).arguments())
-                    .containsEntry("other", "<b>\"first\".csv")
-                    .containsEntry("fileId", FILE.fileId());
-
-            bot.take(List.of(StageEvent.ofFile(
-                    CONFIRMED,
-                    TestEvents.BEGIN.plusSeconds(60),
-                    new EventData.FileWithdrawn(
-                            CONFIRMED, Message.of("replace.replaced").with("file", "third.csv"), TestEvents.BEGIN))));
-            browser.await("tr.withdrawn", "replaced by «third.csv»");
-            browser.await("tr.withdrawn a").click();
-            browser.await("button", "Undo the replacement").click();
-            assertThat(command(bot).arguments()).containsEntry("other", "third.csv");
-            assertThat(needingAttention(bot)).isZero();
         }
     }
 }

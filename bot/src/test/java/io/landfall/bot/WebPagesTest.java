@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.bot.web.WebServer;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.FileReading;
-import io.landfall.contract.ledger.KeptRows;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractSet;
@@ -374,13 +377,20 @@ class WebPagesTest {
     void marksAFileWhoseRowsHaveExpired() throws Exception {
         List<StageEvent> way = TestEvents.wholeWay(TestEvents.file("weather.csv"));
         bot.take(way);
-        for (int later = 0; later < 2; later++) {
-            hdfs.write(
-                    Layout.keptRows("climate-daily"),
-                    new KeptRows(way.get(way.size() - 1).time().plusSeconds(later)));
-            bot.bot.expiredRows().check();
-            assertThat(get("/").body().contains("no longer kept")).isEqualTo(later > 0);
-        }
+        assertThat(get("/").body()).doesNotContain("no longer kept");
+        TestHistory history = bot.job.history("climate-daily");
+        Version old = history.state.counting().get(0);
+        history.commit(
+                Change.Kind.EXPIRY,
+                TestEvents.BEGIN,
+                List.of(old.with(old.decision().to(Decision.Status.EXPIRED, ""))),
+                List.of(),
+                List.of(),
+                Effect.NONE);
+        bot.job.follow("climate-daily");
+
+        assertThat(get("/").body()).contains("no longer kept");
+        assertThat(get("/?show=stored").body()).doesNotContain("weather.csv");
     }
 
     @Test

@@ -13,15 +13,13 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.sender.Senders;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /** The datasets that have a contract, by the newest event that names them. */
 public final class Datasets implements EventReaction {
     private final Signal changes = new Signal();
-    private final Map<String, Instant> keptSince = new ConcurrentHashMap<>();
+
     private volatile Known known;
     private volatile List<DatasetContract> contracts = List.of();
 
@@ -86,16 +84,6 @@ public final class Datasets implements EventReaction {
     /** Returns what people call a column, by its name; external text. */
     public UnaryOperator<String> columnTitles(String dataset) {
         return name -> contract(dataset).map(contract -> contract.titleOf(name)).orElse(name);
-    }
-
-    /** Notes that rows which were sealed before a time are removed. Returns whether that is news. */
-    public boolean keepsRowsSince(String dataset, Instant since) {
-        return !since.equals(keptSince.put(dataset, since));
-    }
-
-    /** Whether the rows that were sealed at a time are removed for their age. */
-    public boolean hasExpired(String dataset, Instant sealed) {
-        return sealed.isBefore(keptSince.getOrDefault(dataset, Instant.MIN));
     }
 
     /** The dataset of this name, if there is one. */

@@ -2,13 +2,14 @@ package io.landfall.bot.dataset;
 
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.event.EventReaction;
-import io.landfall.bot.file.FileState;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.History;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,8 +33,6 @@ import org.slf4j.LoggerFactory;
 public final class Histories implements EventReaction {
     private static final Logger LOG = LoggerFactory.getLogger(Histories.class);
     private static final Duration POLL = Duration.ofSeconds(10);
-    private static final Set<EventType> AFTER_A_CHANGE = Set.of(
-            EventType.FILE_SEALED, EventType.FILE_FAILED, EventType.FILE_CORRECTED, EventType.FILE_WITHDRAWN);
 
     private final LedgerFiles hdfs;
     private final Datasets datasets;
@@ -41,6 +40,7 @@ public final class Histories implements EventReaction {
     private final Map<String, FollowedHistory> followed = new ConcurrentHashMap<>();
     private final Set<String> woken = ConcurrentHashMap.newKeySet();
     private final List<BiConsumer<String, History.News>> listeners = new CopyOnWriteArrayList<>();
+    private boolean isListed;
     private long nextPoll = System.nanoTime();
 
     /** Reads nothing yet. */
@@ -77,11 +77,21 @@ public final class Histories implements EventReaction {
 
     @Override
     public void react(Transaction transaction, StageEvent event) {
-        if (AFTER_A_CHANGE.contains(event.type())) {
-            FileState.subject(event.data()).ifPresent(file -> transaction.afterCommit(() -> wake(file.dataset())));
-        } else if (event.type() == EventType.COMMAND_RESULT || event.type() == EventType.DATASETS) {
+        finished(event.data()).ifPresent(file -> transaction.afterCommit(() -> wake(file.dataset())));
+        if (event.type() == EventType.COMMAND_RESULT || event.type() == EventType.DATASETS) {
             transaction.afterCommit(() -> known().forEach(this::wake));
         }
+    }
+
+    private static Optional<FileRef> finished(EventData data) {
+        if (data instanceof EventData.FileSealed event) {
+            return Optional.of(event.file());
+        } else if (data instanceof EventData.FileFailed event) {
+            return Optional.of(event.file());
+        } else if (data instanceof EventData.FileCorrected event) {
+            return Optional.of(event.file());
+        }
+        return data instanceof EventData.FileWithdrawn event ? Optional.of(event.file()) : Optional.empty();
     }
 
     private void wake(String dataset) {
@@ -104,15 +114,34 @@ public final class Histories implements EventReaction {
         if (System.nanoTime() - nextPoll >= 0) {
             nextPoll = System.nanoTime() + POLL.toNanos();
             woken.addAll(known());
+            findAll();
         }
         for (String dataset : List.copyOf(woken)) {
             woken.remove(dataset);
             try {
                 refresh(dataset);
             } catch (IOException | UncheckedIOException e) {
-                LOG.warn("the history of {} can't be read; trying again in {} s: {}", dataset, POLL.toSeconds(), e.toString());
+                LOG.warn(
+                        "the history of {} can't be read; trying again in {} s: {}",
+                        dataset,
+                        POLL.toSeconds(),
+                        e.toString());
             }
         }
         return Duration.ofNanos(Math.max(0, nextPoll - System.nanoTime())).plusMillis(1);
+    }
+
+    /** Datasets without a contract have files too. */
+    private void findAll() {
+        try {
+            if (!isListed) {
+                hdfs.names(Layout.LEDGER).stream()
+                        .filter(name -> FileRef.isDataset(name) && !name.equals(Layout.PROBE))
+                        .forEach(woken::add);
+                isListed = true;
+            }
+        } catch (IOException e) {
+            LOG.warn("the ledger can't be listed; trying again in {} s: {}", POLL.toSeconds(), e.toString());
+        }
     }
 }

@@ -39,13 +39,14 @@ public final class Attention implements OwnCommands.Handler {
     /** The newest stored files of a dataset whose sender is not known, unless they were dismissed. */
     public List<FileView> withoutSender(Transaction transaction, String dataset, int most) {
         return views(transaction.query(
-                "select body from landed_file where dataset = ? and in_stored and sender is null and dismissed_in is distinct from stage order by seq desc limit ?",
+                "select body from landed_file where dataset = ? and in_stored and sender is null and dismissed_in is distinct from stage"
+                        + FileLists.ORDER + " limit ?",
                 FileStates::read,
                 dataset,
                 most));
     }
 
-    /** How many stored files of a dataset look unusual. */
+    /** How many files of a dataset are amber. */
     public static long unusual(Transaction transaction, String dataset) {
         return transaction
                 .first(
@@ -59,11 +60,28 @@ public final class Attention implements OwnCommands.Handler {
     public static long asking(Transaction transaction, Person person) {
         return transaction
                 .first(
-                        "select count(*) from landed_file where stage = 'ASKING' and dismissed_in is distinct from stage and (? or dataset = any(?))",
+                        "select count(*) from asking_file join landed_file using (file_key) where dismissed_in is distinct from stage and (? or dataset = any(?))",
                         row -> row.getLong(1),
                         person.seesAll(),
                         person.datasets().toArray(String[]::new))
                 .orElseThrow();
+    }
+
+    /** The newest files that were dismissed while they are amber or wait for an answer. Hiding is not confirming. */
+    public List<FileView> undecided(Transaction transaction, String dataset, int most) {
+        return views(transaction.query(
+                "select body from dismissal join landed_file using (file_key) where dataset = ? and dismissed_in = stage and (unusual or stage = 'ASKING')"
+                        + FileLists.ORDER + " limit ?",
+                FileStates::read,
+                dataset,
+                most));
+    }
+
+    /** What a dismissal is about; it ends when this changes. */
+    static String reason(FileState state) {
+        return state.standing()
+                + state.doubt().map(doubt -> " " + doubt.scope()).orElse("")
+                + (state.gaps().isEmpty() ? "" : " gap");
     }
 
     private List<FileView> views(List<FileState> states) {
@@ -75,7 +93,7 @@ public final class Attention implements OwnCommands.Handler {
         Object keys = files.stream().map(FileRef::key).toArray(String[]::new);
         return transaction
                 .query(
-                        "select file_key, not in_attention from landed_file where file_key = any(?) and newest and (in_attention or dismissed_in = stage)",
+                        "select file_key, not in_attention from landed_file where file_key = any(?) and (in_attention or dismissed_in = stage)",
                         row -> Map.entry(row.getString(1), row.getBoolean(2)),
                         keys)
                 .stream()
@@ -87,20 +105,26 @@ public final class Attention implements OwnCommands.Handler {
         String dataset = request.get(Argument.DATASET);
         String fileId = request.get(Argument.FILE_ID);
         boolean undoes = request.find(Argument.UNDO).orElse(false);
-        Optional<FileRef> file = transaction
-                .first(
-                        "update landed_file set dismissed_in = case when not ? then stage end where dataset = ? and file_id = ? and newest returning body",
-                        FileStates::read,
-                        undoes,
-                        dataset,
-                        fileId)
-                .map(FileState::file);
+        List<FileState> listed = transaction.query(
+                "select body from landed_file where dataset = ? and file_id = ? and (newest or in_attention or dismissed_in is not null)",
+                FileStates::read,
+                dataset,
+                fileId);
+        Optional<FileRef> file = listed.stream().findFirst().map(FileState::file);
         if (file.isEmpty()) {
             return Result.refused(Message.of("reprocess.unknown-file")
                     .with("dataset", dataset)
                     .with("fileId", fileId));
         }
-        FileStates.list(transaction, file.get());
+        for (FileState state : listed) {
+            transaction.update(
+                    "delete from dismissal where file_key = ?", state.file().key());
+            if (!undoes) {
+                transaction.update(
+                        "insert into dismissal values (?, ?)", state.file().key(), reason(state));
+            }
+        }
+        FileLists.update(transaction, fileId);
         return Result.done(
                 undoes
                         ? Message.of("sender.undismissed")

@@ -1,33 +1,48 @@
 package io.landfall.bot.file;
 
+import io.landfall.contract.internal.history.FileStatus;
 import java.util.Locale;
 
-/** Which files a list shows. */
+/** Which files a list shows. Each version that counts or is in doubt is listed, also beside a newer one of its name. */
 public enum FileGroup {
     /** All. */
-    ALL("stage <> 'WENT_ON'"),
-    /** Those that someone should look at: they wait, have failed, look unusual, or have rejected rows. */
-    ATTENTION(
-            "dismissed_in is distinct from stage and "
-                    + "(stage in ('WAITING', 'ASKING', 'FAILED') or (stage = 'SEALED' and (unusual or rows_quarantined > 0 or rows_stored = 0)))"),
+    ALL,
+    /** Those that someone should look at, unless they were dismissed. */
+    ATTENTION,
     /** Those that are being processed. */
-    WORKING("stage in ('ARRIVED', 'LANDED', 'VALIDATED', 'PREPROCESSED')"),
-    /** Those of which rows are stored. */
-    STORED("stage = 'SEALED' and rows_stored > 0");
-
-    private final String condition;
-
-    FileGroup(String condition) {
-        this.condition = condition;
-    }
+    WORKING,
+    /** Those of which rows count. */
+    STORED;
 
     /** The column of {@code landed_file} and {@code file_count} that stands for this list. */
     String column() {
         return "in_" + name().toLowerCase(Locale.ROOT);
     }
 
-    /** Sets the column of a row of {@code landed_file} by the rest of the row. */
-    String assignment() {
-        return column() + " = newest and " + condition;
+    /** Whether it lists a generation, which may be the one that stands for its file. */
+    boolean has(FileState state, boolean isNewest) {
+        return switch (this) {
+            case ALL ->
+                isNewest
+                        || (state.is(Verdict.Role.EARLIER)
+                                && state.is(FileStatus.COUNTS, FileStatus.AMBER, FileStatus.WAITS));
+            case ATTENTION ->
+                state.is(FileStatus.AMBER)
+                        || state.doubt().isPresent()
+                        || !state.gaps().isEmpty()
+                        || (isNewest && needsRemedy(state));
+            case WORKING -> isNewest && !state.over() && state.waitsFor().isEmpty();
+            case STORED -> state.countingRows() > 0;
+        };
+    }
+
+    private static boolean needsRemedy(FileState state) {
+        return state.waitsFor().isPresent()
+                || state.is(FileStatus.WAITS, FileStatus.COPY_OF_WITHDRAWN)
+                || (state.is(FileStatus.FAILED) && !state.isRefused())
+                || (state.is(FileStatus.COUNTS)
+                        && state.rows()
+                                .filter(rows -> rows.quarantined() > 0 || rows.stored() == 0)
+                                .isPresent());
     }
 }

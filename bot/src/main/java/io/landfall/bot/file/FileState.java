@@ -1,16 +1,16 @@
 package io.landfall.bot.file;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
-import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import java.time.Duration;
@@ -20,14 +20,16 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * What is known of one generation of a file: the data of its events. Each is stored once and never changes
- * back, so events may come in any order and any number of times and always give the same state.
+ * What is known of one generation of a file. Events give its progress, in any order and any number of times. What became of it comes
+ * from its ledger entry, in the form of events, and from the state of its dataset.
  *
  * @param times when each kind of event happened; a file that waits has not arrived
  * @param waiting what it waited for last
  * @param wentOnAs the generation that it got in the end, if another was expected while it waited
+ * @param verdict empty while it is on its way
  */
 @JsonAutoDetect(isGetterVisibility = JsonAutoDetect.Visibility.NONE) // only the components are stored
 public record FileState(
@@ -45,22 +47,8 @@ public record FileState(
         Optional<EventData.FileFailed> failed,
         Optional<EventData.FileCorrected> corrected,
         Optional<EventData.FileWithdrawn> withdrawn,
-        Optional<ReportNews> report) {
-
-    /** Its rows count. */
-    static final String SEALED = "SEALED";
-
-    /** It can't be processed. */
-    static final String FAILED = "FAILED";
-
-    /** Its content is stored already. */
-    static final String SKIPPED = "SKIPPED";
-
-    /** It corrected rows of other files. */
-    static final String CORRECTED = "CORRECTED";
-
-    /** It should not have come. */
-    static final String WITHDRAWN = "WITHDRAWN";
+        Optional<ReportNews> report,
+        Optional<Verdict> verdict) {
 
     /** It waits to be taken. */
     static final String WAITING = "WAITING";
@@ -68,13 +56,8 @@ public record FileState(
     /** It waits for an answer. */
     static final String ASKING = "ASKING";
 
-    /** It waited, and no longer does. */
-    static final String WAIT_ENDED = "WAIT_ENDED";
-
-    /** It was taken as another generation. */
-    static final String WENT_ON = "WENT_ON";
-
-    private static final String DUPLICATE = "duplicate";
+    private static final Set<EventType> AFTERWARDS =
+            Set.of(EventType.FILE_CLEARED, EventType.REPORT_READY, EventType.REPORT_FAILED);
     private static final Comparator<Waiting> LATEST = Comparator.comparing(Waiting::since)
             .thenComparing(seen -> seen.reason().english());
 
@@ -108,6 +91,7 @@ public record FileState(
         return new FileState(
                 file,
                 Map.of(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -156,7 +140,7 @@ public record FileState(
     /** The state after an event. */
     public FileState apply(StageEvent event) {
         EventData data = event.data();
-        if (isErased()) {
+        if (is(FileStatus.WITHDRAWN) || (verdict.isPresent() && !AFTERWARDS.contains(event.type()))) {
             return this;
         }
         if (data instanceof EventData.FileArrived seen && seen.state() == EventData.ArrivalState.WAITING) {
@@ -180,7 +164,8 @@ public record FileState(
                 first(failed, data, EventData.FileFailed.class),
                 first(corrected, data, EventData.FileCorrected.class),
                 first(withdrawn, data, EventData.FileWithdrawn.class),
-                news(data));
+                news(data),
+                verdict);
     }
 
     /** The state if the file waited, and what it waits for now is this or what was seen later. */
@@ -192,57 +177,22 @@ public record FileState(
 
     /**
      * The state when another generation of the file is known: a file that waited and was taken as that one afterwards
-     * went on as that one; a newer generation may withdraw this one.
+     * went on as that one.
      */
     public FileState beside(FileState other) {
-        if (isErased()) {
-            return this;
-        }
-        if (other.withdrawn.isPresent() && other.withdrawn.get().file().generation() > file.generation()) {
-            return withdrawn(other.withdrawn);
-        }
-        if (openQuestion().isPresent() && other.file().generation() > file.generation() && !other.times.isEmpty()) {
+        if (openQuestion().isPresent()
+                && doubt().isEmpty()
+                && other.file().generation() > file.generation()
+                && !other.times.isEmpty()) {
             return with(waiting, Optional.of(other.file().generation()));
         }
-        if (isUnusual()
-                && other.file().generation() > wentOnAs.orElse(file.generation())
-                && other.rows().isPresent()) {
-            return with(waiting, Optional.of(other.file().generation()));
-        }
-        boolean isTaken = waiting.isPresent()
+        boolean isTaken = verdict.isEmpty()
+                && waiting.isPresent()
                 && other.time(EventType.FILE_ARRIVED)
                         .filter(taken -> !taken.isBefore(waiting.get().since()))
                         .isPresent()
                 && wentOnAs.filter(known -> known >= other.file().generation()).isEmpty();
         return isTaken ? with(waiting, Optional.of(other.file().generation())) : this;
-    }
-
-    /** Whether a newer generation withdrew it: nothing more is taken up then. */
-    private boolean isErased() {
-        return withdrawn
-                .filter(by -> by.file().generation() > file.generation())
-                .isPresent();
-    }
-
-    /** The state without anything that was read from the file, but for the numbers of rows. */
-    private FileState withdrawn(Optional<EventData.FileWithdrawn> by) {
-        return new FileState(
-                file,
-                times,
-                waiting,
-                wentOnAs,
-                arrived,
-                landed,
-                progress,
-                validated.map(known -> new EventData.FileValidated(file, known.rows(), Map.of(), List.of(), List.of())),
-                preprocessed,
-                sealed,
-                cleared,
-                failed.map(known ->
-                        new EventData.FileFailed(file, known.stage(), known.reason(), Message.of("file.erased"))),
-                corrected,
-                by,
-                Optional.empty());
     }
 
     private FileState with(Optional<Waiting> nowWaiting, Optional<Integer> nowWentOnAs) {
@@ -261,12 +211,76 @@ public record FileState(
                 failed,
                 corrected,
                 withdrawn,
-                report);
+                report,
+                verdict);
+    }
+
+    /** What became of it; empty while it is on its way. A row of release 1.1 has no verdict until it is compared with the state. */
+    public Optional<FileStatus> status() {
+        return verdict.map(Verdict::status)
+                .or(() -> withdrawn.map(any -> FileStatus.WITHDRAWN))
+                .or(() -> sealed.map(end -> end.unusual() ? FileStatus.AMBER : FileStatus.COUNTS))
+                .or(() -> corrected.map(any -> FileStatus.CORRECTION))
+                .or(() -> failed.map(end -> end.question().isPresent()
+                        ? FileStatus.WAITS
+                        : end.reason().equals("duplicate") ? FileStatus.COPY : FileStatus.FAILED));
+    }
+
+    /** Whether it has one of these states. */
+    public boolean is(FileStatus... any) {
+        return status().filter(List.of(any)::contains).isPresent();
+    }
+
+    public boolean is(Verdict.Role role) {
+        return verdict.filter(known -> known.role() == role).isPresent();
+    }
+
+    /** The version that it shows. */
+    public Optional<Verdict.Kept> kept() {
+        return verdict.flatMap(Verdict::version);
+    }
+
+    public Optional<Doubt> doubt() {
+        return verdict.flatMap(Verdict::doubt);
+    }
+
+    /** Why targets lack its rows. */
+    public List<Message> gaps() {
+        return kept().map(Verdict.Kept::gaps).orElse(List.of());
+    }
+
+    /** How many of its rows count. */
+    public long countingRows() {
+        return kept().map(Verdict.Kept::rows).orElse(0L);
+    }
+
+    /** The generation that took its place; 0 if none did. */
+    public int next() {
+        return wentOnAs.orElseGet(() -> verdict.map(Verdict::next).orElse(0));
+    }
+
+    /** SHA-256 of its bytes; empty if unknown. */
+    public String content() {
+        return landed.map(EventData.FileLanded::sha256)
+                .or(() -> verdict.map(known -> known.entry().sha256()))
+                .orElse("");
+    }
+
+    /** Whether a person answered that it shall not be read. */
+    public boolean isRefused() {
+        return failed.filter(end -> end.reason().equals("refused")).isPresent();
+    }
+
+    /** When its work ended, or else when it began. */
+    public Optional<Instant> since() {
+        return finishedAt()
+                .or(() -> times.values().stream().min(Comparator.naturalOrder()))
+                .or(() -> waiting.map(Waiting::since));
     }
 
     /** Whether the file needs no more work. */
     public boolean over() {
-        return sealed.isPresent() || failed.isPresent() || corrected.isPresent() || withdrawn.isPresent() || wentOn();
+        return status().isPresent() || wentOn();
     }
 
     /** What it waits for, if it does. */
@@ -284,25 +298,37 @@ public record FileState(
         return with(waiting.map(known -> new Waiting(known.since(), known.reason(), end)), wentOnAs);
     }
 
-    /** What it was closed with, answered or not. */
+    /** Its doubt, or else what it was closed with. The entry adds the differing rows to a doubt, as long as that is unchanged. */
     public Optional<Question> question() {
-        return failed.flatMap(EventData.FileFailed::question);
+        Optional<Question> asked = failed.flatMap(EventData.FileFailed::question);
+        return doubt().map(Doubt::question)
+                .map(now -> asked.filter(then -> isAlike(then, now))
+                        .map(then -> new Question(now.kind(), now.subject(), now.scope(), now.text(), then.choices()))
+                        .orElse(now))
+                .or(() -> asked);
     }
 
-    /** The question whose answer it waits for. */
+    private static boolean isAlike(Question one, Question other) {
+        return one.id().equals(other.id())
+                && one.choices().stream()
+                        .map(Question.Choice::value)
+                        .toList()
+                        .equals(other.choices().stream()
+                                .map(Question.Choice::value)
+                                .toList());
+    }
+
+    /** The question that a person should answer. */
     public Optional<Question> openQuestion() {
-        return question().filter(any -> !wentOn());
+        return question().filter(any -> is(FileStatus.WAITS, FileStatus.AMBER) && !wentOn());
     }
 
-    /** Whether it is withdrawn because another file took its place; nothing of it is erased then. */
-    public boolean isReplaced() {
-        return withdrawn.flatMap(by -> Replacing.successor(by.coded())).isPresent();
-    }
-
-    /** Who sent it, if that is known. */
-    Optional<String> sender() {
-        return validated
-                .flatMap(EventData.FileValidated::sender)
+    /** The id of its sender, or one of their names, if that is known. */
+    public Optional<String> sender() {
+        return kept().map(shown -> shown.version().sender())
+                .filter(id -> !id.isEmpty())
+                .or(() -> verdict.map(known -> known.entry().sender()).filter(name -> !name.isEmpty()))
+                .or(() -> validated.flatMap(EventData.FileValidated::sender))
                 .or(() -> failed.flatMap(EventData.FileFailed::sender));
     }
 
@@ -313,18 +339,15 @@ public record FileState(
                 .or(() -> failed.flatMap(EventData.FileFailed::reading));
     }
 
-    /** Whether this generation was only expected or only asked a question, and the file got another. */
+    /** Whether this generation was only expected, asked or recorded something, so that another one stands for the file. */
     public boolean wentOn() {
+        if (is(Verdict.Role.RECORD)) {
+            return true;
+        }
         if (question().isPresent()) {
             return wentOnAs.filter(next -> next > file.generation()).isPresent();
         }
         return wentOnAs.isPresent() && sealed.isEmpty() && failed.isEmpty() && !passed(FileStage.ARRIVED);
-    }
-
-    /** Whether it was skipped, as its content is stored already. */
-    public boolean isDuplicate() {
-        return sealed.isEmpty()
-                && failed.filter(end -> end.reason().equals(DUPLICATE)).isPresent();
     }
 
     /** Whether no dataset takes it. */
@@ -354,15 +377,9 @@ public record FileState(
         return validated.map(EventData.FileValidated::codedNotes).orElse(List.of());
     }
 
-    /** Whether it was stored although it differs a lot from earlier files. The seal says so too, as it may come before the notes. */
-    public boolean isUnusual() {
-        return sealed.filter(EventData.FileSealed::unusual).isPresent()
-                || notes().stream().anyMatch(Unusual::isReason);
-    }
-
-    /** Whether it is unusual, and no newer generation has taken its place. */
+    /** Whether it counts although it differs a lot from earlier files. A doubt is answered first. */
     public boolean needsConfirmation() {
-        return isUnusual() && withdrawn.isEmpty() && wentOnAs.orElse(0) <= file.generation();
+        return is(FileStatus.AMBER) && doubt().isEmpty();
     }
 
     /** Whether a stage is behind the file: its event was received, or a later one. */
@@ -387,28 +404,20 @@ public record FileState(
 
     /** A word for lists and counts. */
     String standing() {
-        if (withdrawn.isPresent()) {
-            return WITHDRAWN;
-        }
-        if (sealed.isPresent()) {
-            return SEALED;
-        }
-        if (question().isPresent()) {
-            return wentOn() ? WENT_ON : ASKING;
-        }
-        if (failed.isPresent()) {
-            return isDuplicate() ? SKIPPED : FAILED;
-        }
-        if (corrected.isPresent()) {
-            return CORRECTED;
-        }
         if (wentOn()) {
-            return WENT_ON;
+            return "WENT_ON";
         }
         if (waitEnd().isPresent()) {
-            return WAIT_ENDED;
+            return "WAIT_ENDED";
         }
-        return waitsFor().isPresent() ? WAITING : current().name();
+        return status().map(known -> switch (known) {
+                    case COUNTS, AMBER -> "SEALED";
+                    case WAITS -> ASKING;
+                    case COPY, COPY_OF_WITHDRAWN -> "SKIPPED";
+                    case CORRECTION -> "CORRECTED";
+                    case FAILED, RENAMED, REPLACED, LEFT_OUT, WITHDRAWN, EXPIRED -> known.name();
+                })
+                .orElseGet(() -> waitsFor().isPresent() ? WAITING : current().name());
     }
 
     /** The rows, once they are known. */

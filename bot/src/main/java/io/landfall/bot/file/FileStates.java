@@ -3,6 +3,7 @@ package io.landfall.bot.file;
 import io.landfall.bot.command.ButtonCall;
 import io.landfall.bot.database.Transaction;
 import io.landfall.contract.event.EventType;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.RowCounts;
@@ -13,18 +14,20 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the bot knows of files, one row a generation. */
 public final class FileStates {
     private static final int MAX_WATCHED_AFTER_END = 100;
+    private static final String CHANGING =
+            "unusual, sender, stage, arrived_at, finished_at, listed_at, rows_read, rows_stored, rows_quarantined, body";
+    private static final String KEEP = "insert into landed_file (file_key, file_id, dataset, name, " + CHANGING
+            + ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict (file_key) do update set (" + CHANGING
+            + ") = (" + CHANGING.replaceAll("\\w+", "excluded.$0") + ")";
     private static final String DIGEST = " where file_key in (select file_key from first_seen where digest_key = ?)";
 
     /**
@@ -44,6 +47,11 @@ public final class FileStates {
     public Optional<FileState> find(Transaction transaction, ButtonCall press) {
         return find(transaction, press.argument().split(":", 2)[0])
                 .filter(known -> press.person().sees(known.file().dataset()));
+    }
+
+    /** The generation that stands for a file. */
+    public Optional<FileState> current(Transaction transaction, String fileId) {
+        return transaction.first("select body from landed_file where file_id = ? and newest", FileStates::read, fileId);
     }
 
     /** The generation with a key. */
@@ -75,39 +83,30 @@ public final class FileStates {
                 beginning);
     }
 
-    /** Keeps what is known. */
+    /** Keeps what is known. {@link FileLists#update} must follow. */
     public void keep(Transaction transaction, FileState state) {
+        FileRef file = state.file();
         RowCounts rows = state.rows().orElse(RowCounts.NONE);
-        String body = Json.text(state);
-        int known = transaction.update(
-                "update landed_file set unusual = ?, sender = ?, stage = ?, arrived_at = ?, finished_at = ?, rows_read = ?, rows_stored = ?,"
-                        + " rows_quarantined = ?, body = ? where file_key = ?",
-                state.isUnusual(),
+        transaction.update(
+                KEEP,
+                file.key(),
+                file.fileId(),
+                file.dataset(),
+                file.name(),
+                state.is(FileStatus.AMBER),
                 state.sender(),
                 state.standing(),
                 state.time(EventType.FILE_ARRIVED),
                 state.finishedAt(),
+                state.since().orElse(Instant.EPOCH),
                 rows.read(),
                 rows.stored(),
                 rows.quarantined(),
-                body,
-                state.file().key());
-        if (known == 0) {
-            insert(transaction, state.file(), state, rows, body);
-        }
-        if (known == 0 || state.waiting().isPresent()) {
-            markNewest(transaction, state.file().fileId());
-        }
-        if (state.failed().filter(end -> end.reason().equals("refused")).isPresent()) { // by a person's answer
-            transaction.update(
-                    "update landed_file set dismissed_in = stage where file_key = ?",
-                    state.file().key());
-        }
-        list(transaction, state.file());
+                Json.text(state));
     }
 
     /**
-     * Files by the time of their first event, newest first.
+     * Files by their time, newest first.
      *
      * @param datasets of these files; empty for all
      */
@@ -115,14 +114,14 @@ public final class FileStates {
         List<Object> arguments = new ArrayList<>(datasets);
         arguments.addAll(List.of(from, most));
         return transaction.query(
-                "select body from landed_file" + of(datasets)
-                        + " order by seq desc offset ? rows fetch next ? rows only",
+                "select body from landed_file" + of(datasets) + FileLists.ORDER
+                        + " offset ? rows fetch next ? rows only",
                 FileStates::read,
                 arguments.toArray());
     }
 
     private static String of(List<String> datasets) {
-        return " where stage <> 'WAIT_ENDED'" + among(datasets);
+        return " where stage not in ('WAIT_ENDED', 'WENT_ON')" + among(datasets);
     }
 
     private static String among(List<String> datasets) {
@@ -132,14 +131,14 @@ public final class FileStates {
     }
 
     /**
-     * The newest generations of a group of files by the time of their first event, newest first.
+     * A group of files by their time, newest first.
      *
      * @param datasets of these files; empty for all
      */
     public List<FileState> newest(Transaction transaction, FileGroup group, List<String> datasets, int from, int most) {
         return transaction.query(
-                "select body from landed_file where " + group.column() + among(datasets)
-                        + " order by seq desc offset ? rows fetch next ? rows only",
+                "select body from landed_file where " + group.column() + among(datasets) + FileLists.ORDER
+                        + " offset ? rows fetch next ? rows only",
                 FileStates::read,
                 Stream.concat(datasets.stream(), Stream.of(from, most)).toArray());
     }
@@ -153,49 +152,6 @@ public final class FileStates {
                         row -> Map.entry(row.getString("dataset"), counts(row)))
                 .forEach(dataset -> counts.put(dataset.getKey(), dataset.getValue()));
         return counts;
-    }
-
-    /** Puts a file into the lists it belongs to now, and counts it there. */
-    static void list(Transaction transaction, FileRef file) {
-        Set<FileGroup> before = lists(transaction, file);
-        transaction.update(
-                "update landed_file set "
-                        + Stream.of(FileGroup.values())
-                                .map(FileGroup::assignment)
-                                .collect(Collectors.joining(", "))
-                        + " where file_id = ?",
-                file.fileId());
-        Set<FileGroup> now = lists(transaction, file);
-        if (now.equals(before)) {
-            return;
-        }
-        if (!transaction.exists("select 1 from file_count where dataset = ?", file.dataset())) {
-            transaction.update("insert into file_count values (?, 0, 0, 0, 0)", file.dataset());
-        }
-        String sums = Stream.of(FileGroup.values())
-                .map(group -> group.column() + " = " + group.column() + " + ?")
-                .collect(Collectors.joining(", "));
-        List<Object> arguments = new ArrayList<>();
-        for (FileGroup group : FileGroup.values()) {
-            arguments.add((now.contains(group) ? 1 : 0) - (before.contains(group) ? 1 : 0));
-        }
-        arguments.add(file.dataset());
-        transaction.update("update file_count set " + sums + " where dataset = ?", arguments.toArray());
-    }
-
-    private static Set<FileGroup> lists(Transaction transaction, FileRef file) {
-        String columns = Stream.of(FileGroup.values())
-                .map(group -> "case when %s then 1 else 0 end as %<s".formatted(group.column()))
-                .collect(Collectors.joining(", "));
-        Set<FileGroup> lists = EnumSet.noneOf(FileGroup.class);
-        transaction
-                .query("select " + columns + " from landed_file where file_id = ?", FileStates::counts, file.fileId())
-                .forEach(counts -> counts.forEach((group, files) -> {
-                    if (files > 0) {
-                        lists.add(group);
-                    }
-                }));
-        return lists;
     }
 
     private static Map<FileGroup, Integer> counts(ResultSet row) throws SQLException {
@@ -238,9 +194,8 @@ public final class FileStates {
     /** The files of a dataset whose rows count, as they arrived since a moment. */
     public List<ArrivedFile> stored(Transaction transaction, String dataset, Instant since) {
         return transaction.query(
-                "select name, arrived_at from landed_file stored where dataset = ? and stage = 'SEALED' and arrived_at >= ?"
-                        + " and not exists (select 1 from landed_file where file_id = stored.file_id and newest"
-                        + " and stage = 'WITHDRAWN')",
+                "select name, arrived_at from landed_file stored where dataset = ? and stage in ('SEALED', 'REPLACED') and arrived_at >= ?"
+                        + " and exists (select 1 from landed_file where file_id = stored.file_id and stage = 'SEALED')",
                 row -> new ArrivedFile(
                         row.getString("name"),
                         Transaction.instant(row, "arrived_at").orElseThrow()),
@@ -248,7 +203,7 @@ public final class FileStates {
                 since);
     }
 
-    /** When a file of a dataset was last stored anew since a moment; empty while others are stored anew. */
+    /** When the rows of a known file of a dataset last changed since a moment; empty while others are stored anew. */
     public Optional<Instant> newestChange(Transaction transaction, String dataset, Instant since) {
         List<Object> working = new ArrayList<>(List.of(dataset));
         Stream.of(FileStage.values())
@@ -263,9 +218,9 @@ public final class FileStates {
                 ? Optional.empty()
                 : transaction
                         .query(
-                                "select max(finished_at) as changed from landed_file where dataset = ? and newest"
-                                        + " and stage = 'SEALED' and finished_at > ? and file_key not like '%-g1'",
-                                row -> Transaction.instant(row, "changed"), dataset, since)
+                                "select greatest(max(finished_at), (select revised_at from file_count where dataset = ? and revised_at > ?)) as changed"
+                                        + " from landed_file where dataset = ? and stage = 'SEALED' and finished_at > ? and file_key not like '%-g1'",
+                                row -> Transaction.instant(row, "changed"), dataset, since, dataset, since)
                         .get(0);
     }
 
@@ -336,35 +291,6 @@ public final class FileStates {
                                 attention),
                         arguments.toArray())
                 .orElseThrow();
-    }
-
-    private void markNewest(Transaction transaction, String fileId) {
-        int newest = generations(transaction, fileId).stream()
-                .filter(state -> state.waitEnd().isEmpty())
-                .mapToInt(state -> state.file().generation())
-                .max()
-                .orElse(0);
-        transaction.update(
-                "update landed_file set newest = (file_key = ?) where file_id = ?", fileId + "-g" + newest, fileId);
-    }
-
-    private static void insert(Transaction transaction, FileRef file, FileState state, RowCounts rows, String body) {
-        transaction.update(
-                "insert into landed_file (unusual, sender, file_key, file_id, dataset, name, stage, arrived_at, finished_at, rows_read,"
-                        + " rows_stored, rows_quarantined, body) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-                state.isUnusual(),
-                state.sender(),
-                file.key(),
-                file.fileId(),
-                file.dataset(),
-                file.name(),
-                state.standing(),
-                state.time(EventType.FILE_ARRIVED),
-                state.finishedAt(),
-                rows.read(),
-                rows.stored(),
-                rows.quarantined(),
-                body);
     }
 
     public static FileState read(ResultSet row) throws SQLException {

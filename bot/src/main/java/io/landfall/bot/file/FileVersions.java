@@ -22,12 +22,13 @@ public final class FileVersions {
         return FileState.subject(data);
     }
 
-    /** The generations of a file, the newest first, without those that only led to another one. */
+    /** The generations of a file, the one that stands for it first, then the newest, without those that only led to another one. */
     public List<FileView> of(Transaction transaction, String fileId) {
         return new FileStates()
                 .generations(transaction, fileId).stream()
                         .filter(state -> !state.wentOn() && state.waitEnd().isEmpty())
-                        .sorted(Comparator.comparingInt(state -> -state.file().generation()))
+                        .sorted(Comparator.comparing((FileState state) -> state.is(Verdict.Role.EARLIER))
+                                .thenComparingInt(state -> -state.file().generation()))
                         .map(state -> FileView.of(state, datasets))
                         .toList();
     }

@@ -2,9 +2,9 @@ package io.landfall.bot.file;
 
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.text.Texts;
-import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.event.EventData;
-import io.landfall.contract.event.EventType;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.RejectedLine;
@@ -24,9 +24,9 @@ import java.util.stream.Stream;
  * What a page shows of a generation of a file.
  *
  * @param file the generation
- * @param state a word for what became of it: {@code waiting}, {@code asking}, {@code proposed}, {@code working}, {@code stored}, {@code
- *     partly}, {@code unusual}, {@code empty}, {@code failed}, {@code duplicate}, {@code corrected}, {@code ended}, {@code expired} or {@code withdrawn}
- * @param since when its newest stage was reached, if it was
+ * @param known what this is made of
+ * @param state a word for styles and texts
+ * @param since when its work ended, or else when it began
  * @param dataset what people call its dataset
  * @param sender whose it is; empty if unknown
  * @param bytes its length; 0 if unknown
@@ -43,6 +43,7 @@ import java.util.stream.Stream;
  */
 public record FileView(
         FileRef file,
+        FileState known,
         String dataset,
         String sender,
         String state,
@@ -68,16 +69,13 @@ public record FileView(
     public static FileView of(FileState state, Datasets datasets) {
         return new FileView(
                 state.file(),
+                state,
                 datasets.title(state.file().dataset()),
-                state.sender().orElse(""),
-                state.time(EventType.FILE_SEALED)
-                                .filter(at -> datasets.hasExpired(state.file().dataset(), at))
-                                .isPresent()
-                        ? "expired"
-                        : word(state),
-                state.times().values().stream()
-                        .max(Comparator.naturalOrder())
-                        .or(() -> state.waiting().map(FileState.Waiting::since)),
+                state.sender()
+                        .map(datasets.senders(state.file().dataset())::nameOf)
+                        .orElse(""),
+                word(state),
+                state.since(),
                 state.length().orElse(0L),
                 state.rows().orElse(RowCounts.NONE),
                 message(state),
@@ -101,14 +99,39 @@ public record FileView(
                 state.reading().orElse(new FileReading(List.of(), false)));
     }
 
-    /** The name of the file that replaced it. */
-    public Optional<String> replacedBy() {
-        return Replacing.successor(message);
+    /** Whether it has one of these states. */
+    public boolean is(FileStatus... any) {
+        return known.is(any);
+    }
+
+    /** Whether its version counts. */
+    public boolean counts() {
+        return is(FileStatus.COUNTS, FileStatus.AMBER);
+    }
+
+    /** The generation that its rows name; after a rename, one of another file. */
+    public FileRef stored() {
+        return known.kept().map(kept -> kept.version().stored().file()).orElse(file);
+    }
+
+    /** The version that replaced it, or that has its content under another name. */
+    public Optional<Verdict.Other> other() {
+        return known.verdict().flatMap(Verdict::other);
+    }
+
+    /** Whether its rows count although it has left the folder. */
+    public boolean isGone() {
+        return known.verdict().filter(Verdict::gone).isPresent();
+    }
+
+    /** Whether some of its rows count, and other files have displaced the rest. */
+    public boolean countsInPart() {
+        return known.countingRows() > 0 && known.countingRows() < rows.stored();
     }
 
     /** Its state in words. */
     public String label(Texts texts) {
-        return texts.get(replacedBy().isPresent() ? "replace.state" : "state." + state);
+        return texts.get("state." + state);
     }
 
     /** Whether it failed only for the number of its rejected rows, which can be corrected. */
@@ -118,7 +141,7 @@ public record FileView(
 
     /** What is different from the version before, in words. */
     public String changes(FileView before, Texts texts) {
-        if (state.equals("withdrawn")) {
+        if (is(FileStatus.WITHDRAWN)) {
             return "";
         }
         List<String> changes = new ArrayList<>();
@@ -140,42 +163,47 @@ public record FileView(
         return new Rejects(titles.apply(key.substring(0, Math.max(0, colon))), key.substring(colon + 1), rows);
     }
 
-    private static String word(FileState state) {
-        if (state.withdrawn().isPresent()) {
-            return "withdrawn";
-        }
-        if (state.sealed().isPresent() && state.isUnusual()) {
-            return "unusual";
-        }
-        if (state.sealed().isPresent()) {
-            boolean clean = state.rows().orElse(RowCounts.NONE).quarantined() == 0;
-            return state.hasNoStoredRow() ? "empty" : clean ? "stored" : "partly";
-        }
-        if (state.corrected().isPresent()) {
-            return "corrected";
-        }
-        if (state.question().isPresent()) {
-            return state.wentOn() ? "ended" : "asking";
-        }
-        if (state.failed().isPresent()) {
-            return state.isDuplicate() ? "duplicate" : "failed";
-        }
-        if (state.waitEnd().isPresent()) {
+    /** The word for the state of a generation. */
+    public static String word(FileState state) {
+        if (state.waitEnd().isPresent() || (state.wentOn() && !state.is(FileStatus.WITHDRAWN))) {
             return "ended";
         }
         if (state.waitsFor().isPresent()) {
             return state.waitsForProposal() ? "proposed" : "waiting";
         }
-        return "working";
+        return state.status()
+                .map(status -> switch (status) {
+                    case COUNTS -> state.gaps().isEmpty() ? word(state.rows().orElse(RowCounts.NONE)) : "unpublished";
+                    case AMBER -> state.doubt().isPresent() ? "doubted" : "unusual";
+                    case WAITS -> "asking";
+                    case FAILED -> "failed";
+                    case COPY -> "duplicate";
+                    case COPY_OF_WITHDRAWN -> "copy-of-withdrawn";
+                    case RENAMED -> "renamed";
+                    case REPLACED -> "replaced";
+                    case LEFT_OUT -> "left-out";
+                    case WITHDRAWN -> "withdrawn";
+                    case EXPIRED -> "expired";
+                    case CORRECTION -> "corrected";
+                })
+                .orElse("working");
+    }
+
+    /** The word for a file that counts with these rows. */
+    public static String word(RowCounts rows) {
+        return rows.stored() == 0 ? "empty" : rows.quarantined() == 0 ? "stored" : "partly";
     }
 
     private static Message message(FileState state) {
         return state.withdrawn()
                 .map(EventData.FileWithdrawn::coded)
-                .or(() -> state.failed().map(EventData.FileFailed::coded))
+                .or(() -> state.doubt().map(Doubt::text))
+                .or(() -> state.failed()
+                        .filter(any -> state.verdict().isEmpty() || state.is(FileStatus.FAILED, FileStatus.WAITS))
+                        .map(EventData.FileFailed::coded))
                 .or(() -> state.corrected().map(corrected -> Message.all(corrected.codedNotes())))
                 .or(() -> state.waitsFor().filter(any -> state.waitEnd().isEmpty()))
-                .orElseGet(() -> Message.all(reasons(state)));
+                .orElseGet(() -> state.is(FileStatus.AMBER) ? Message.all(reasons(state)) : Message.NONE);
     }
 
     private static List<Message> reasons(FileState state) {

@@ -4,6 +4,8 @@ import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.sender.Sender;
 import java.util.List;
@@ -13,8 +15,8 @@ import java.util.Optional;
 public final class SenderFiles {
     private static final String OWN = """
         select body from landed_file file where dataset = ? and newest
-        and (sender = ? or (sender is null and split_part(name, '/', 1) = ? and strpos(name, '/') > 0 and ? = all (
-          select sender from landed_file where file_id = file.file_id and sender is not null order by seq desc limit 1)))
+            and (sender = any(?) or (sender is null and split_part(name, '/', 1) = any(?) and strpos(name, '/') > 0 and true = all (
+              select sender = any(?) from landed_file where file_id = file.file_id and sender is not null order by listed_at desc, seq desc limit 1)))
         """;
 
     private final Datasets datasets;
@@ -26,7 +28,7 @@ public final class SenderFiles {
      *
      * @param question what it waits with, if its sender may see and answer that
      */
-    public record OwnFile(FileView view, Optional<Question> question) {}
+    public record OwnFile(FileView view, Optional<ShownQuestion> question) {}
 
     /** Finds files of this sender of a dataset. */
     public SenderFiles(Datasets datasets, String dataset, Sender sender) {
@@ -37,7 +39,7 @@ public final class SenderFiles {
 
     /** The one that changed last is first. */
     public List<FileView> newest(Transaction transaction, int max) {
-        return query(transaction, "order by seq desc limit ?", max).stream()
+        return query(transaction, FileLists.ORDER + " limit ?", max).stream()
                 .map(state -> FileView.of(state, datasets))
                 .toList();
     }
@@ -47,7 +49,22 @@ public final class SenderFiles {
         return state(transaction, fileId)
                 .map(state -> new OwnFile(
                         FileView.of(state, datasets),
-                        state.openQuestion().filter(question -> isForSender(transaction, question))));
+                        ShownQuestion.of(state)
+                                .filter(asked -> state.doubt()
+                                        .map(doubt -> isForSender(state, doubt))
+                                        .orElseGet(() -> isForSender(transaction, asked.question())))));
+    }
+
+    /** Only a doubt that holds a file back, and in which every row is known to be theirs. */
+    private boolean isForSender(FileState state, Doubt doubt) {
+        return state.is(FileStatus.WAITS)
+                && !doubt.foreign()
+                && state.kept()
+                        .filter(kept -> kept.version().sender().equals(sender.id()))
+                        .isPresent()
+                && doubt.options().stream()
+                        .flatMap(option -> option.effect().slices().stream())
+                        .allMatch(slice -> slice.sender().equals(sender.id()));
     }
 
     /** What a column of the dataset means, and whatever involves files of others, is the owner's to decide. */
@@ -73,7 +90,8 @@ public final class SenderFiles {
     }
 
     private List<FileState> query(Transaction transaction, String rest, Object argument) {
+        String[] names = sender.allNames().toArray(String[]::new);
         return transaction.query(
-                OWN + rest, FileStates::read, dataset, sender.name(), sender.folder(), sender.name(), argument);
+                OWN + rest, FileStates::read, dataset, names, sender.folders().toArray(String[]::new), names, argument);
     }
 }

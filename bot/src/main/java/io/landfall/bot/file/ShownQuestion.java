@@ -1,7 +1,10 @@
 package io.landfall.bot.file;
 
 import io.landfall.contract.answer.Choices;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import java.util.List;
 import java.util.Map;
@@ -9,57 +12,116 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A question with the files that an answer would be for.
  *
- * @param question as the first of the files has it, with that file's rows
+ * @param first the file whose rows are shown
  * @param files the first few
  * @param count how many there are
  * @param shared whether an answer is for all files that wait with the question, also those that come meanwhile
  */
-public record ShownQuestion(Question question, List<FileRef> files, long count, boolean shared) {
-    private static final Pattern ACTION = Pattern.compile("([0-9])-(file|all)(-lasting)?");
+public record ShownQuestion(FileState first, List<FileRef> files, long count, boolean shared) {
+    private static final Pattern ACTION = Pattern.compile("([0-9]|[a-z]+\\.[0-9a-f]{1,16})(?:-(file|all))?(-lasting)?");
 
     /** Copies the list. */
     public ShownQuestion {
         files = List.copyOf(files);
     }
 
-    /** The question of one file, if it waits. */
+    /** The open question of one file. */
     public static Optional<ShownQuestion> of(FileState state) {
-        return state.openQuestion().map(question -> new ShownQuestion(question, List.of(state.file()), 1, false));
+        return state.openQuestion().map(question -> new ShownQuestion(state, List.of(state.file()), 1, false));
+    }
+
+    public Question question() {
+        return first.question().orElseThrow();
     }
 
     /** The file whose rows are shown. */
     public FileRef file() {
-        return files.get(0);
+        return first.file();
     }
 
-    /** What a button carries beside the key of {@link #file()}; Telegram has no room for the answer itself. */
+    /** Whether the rows count while the question is open. */
+    public boolean isAmber() {
+        return first.is(FileStatus.AMBER);
+    }
+
+    /** Whether it is about rows that other files have too. Then its first answer is the recommended one. */
+    public boolean isDoubt() {
+        return Doubt.versionOf(question().id()).isPresent();
+    }
+
+    /** An answer in a few words. */
+    public Message answer(int place) {
+        Question.Choice choice = question().choices().get(place);
+        return Doubt.Answer.of(choice.value())
+                .filter(any -> isDoubt())
+                .map(Doubt.Answer::label)
+                .orElse(choice.label());
+    }
+
+    /** What an answer does. */
+    public Message effect(int place) {
+        return first.doubt()
+                .map(doubt -> doubt.options().get(place).effect().inWords())
+                .orElseGet(() -> question().choices().get(place).label());
+    }
+
+    /** Whether an answer can hold from now on. */
+    public boolean canLast(int place) {
+        return first.doubt()
+                .map(doubt -> !doubt.foreign() && doubt.options().get(place).answer() != Doubt.Answer.REFUSE)
+                .orElseGet(() -> !isDoubt()
+                        && Choices.canLast(question(), question().choices().get(place)));
+    }
+
+    /**
+     * Names an answer. The answers of a doubt change their order and effect with other files, so its buttons carry the hash of the
+     * effects that they showed.
+     */
+    public String choice(int place) {
+        String scope = question().scope();
+        return isDoubt()
+                ? question().choices().get(place).value() + scope.substring(scope.indexOf('.'))
+                : Integer.toString(place);
+    }
+
+    /** What a button carries beside the key of {@link #file()}; Telegram has room for 64 bytes. */
     public String action(int place, boolean lasting) {
-        return place + (shared ? "-all" : "-file") + (lasting ? "-lasting" : "");
+        return choice(place) + (isDoubt() ? "" : shared ? "-all" : "-file") + (lasting ? "-lasting" : "");
     }
 
-    /** The arguments of the command that a button stands for; empty if the file never offered it. */
+    /** The arguments of the command that a button stands for; empty if the file does not offer it now. */
     public static Optional<Map<String, String>> arguments(FileState state, String action) {
         Matcher parts = ACTION.matcher(action);
-        Optional<Question> question = state.question();
-        if (question.isEmpty()
-                || !parts.matches()
-                || Integer.parseInt(parts.group(1)) >= question.get().choices().size()) {
+        if (state.question().isEmpty() || !parts.matches()) {
             return Optional.empty();
         }
-        Map<String, String> arguments = new TreeMap<>();
-        arguments.put("dataset", state.file().dataset());
-        arguments.put("question", question.get().id());
-        arguments.put("choice", Choices.argument(question.get().choices().get(Integer.parseInt(parts.group(1)))));
-        if (parts.group(2).equals("file")) {
-            arguments.put("fileId", state.file().fileId());
-        }
-        if (parts.group(3) != null) {
-            arguments.put("lasting", "true");
-        }
-        return Optional.of(arguments);
+        ShownQuestion asked = new ShownQuestion(state, List.of(state.file()), 1, false);
+        return asked.chosen(parts.group(1)).map(choice -> {
+            Map<String, String> arguments = new TreeMap<>();
+            arguments.put("dataset", state.file().dataset());
+            arguments.put("question", asked.question().id());
+            arguments.put("choice", Choices.argument(choice));
+            if (!"all".equals(parts.group(2))) {
+                arguments.put("fileId", state.file().fileId());
+            }
+            if (parts.group(3) != null) {
+                arguments.put("lasting", "true");
+            }
+            return arguments;
+        });
+    }
+
+    /** The answer that {@link #choice} names so. */
+    public Optional<Question.Choice> chosen(String name) {
+        List<Question.Choice> choices = question().choices();
+        return IntStream.range(0, choices.size())
+                .filter(place -> choice(place).equals(name))
+                .mapToObj(choices::get)
+                .findFirst();
     }
 }

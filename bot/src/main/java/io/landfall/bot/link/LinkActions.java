@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.stream.IntStream;
 
 /** What a sender can do to a file of theirs. The commands are built here; a request only chooses cells or an answer. */
 public final class LinkActions implements WebFeature {
@@ -69,22 +68,19 @@ public final class LinkActions implements WebFeature {
 
     private static Optional<Request> ofRejects(Visit visit, OwnFile own, Verb verb) {
         FileRef file = own.view().file();
-        return Optional.of(visit.request(verb, file).with(Argument.GENERATION, (long) file.generation()))
+        return Optional.of(visit.request(verb, file)
+                        .with(Argument.GENERATION, (long) own.view().stored().generation()))
                 .filter(any -> LinkView.hasRejects(own.view()));
     }
 
     /** For this file only, and never from now on. */
     private static Optional<Request> answer(Visit visit, OwnFile own) {
         return own.question()
-                .flatMap(question -> IntStream.range(0, question.choices().size())
-                        .filter(place ->
-                                Integer.toString(place).equals(visit.context().formParam("choice")))
-                        .mapToObj(place -> visit.request(Verb.ANSWER, own.view().file())
-                                .with(Argument.QUESTION, question.id())
-                                .with(
-                                        Argument.CHOICE,
-                                        Choices.argument(question.choices().get(place))))
-                        .findFirst());
+                .flatMap(asked -> Optional.ofNullable(visit.context().formParam("choice"))
+                        .flatMap(asked::chosen)
+                        .map(choice -> visit.request(Verb.ANSWER, own.view().file())
+                                .with(Argument.QUESTION, asked.question().id())
+                                .with(Argument.CHOICE, Choices.argument(choice))));
     }
 
     private Handler change(BiFunction<Visit, OwnFile, Optional<Request>> command) {

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The page of a sender, and its template. The parameter {@code file} opens a file's result; {@code after} names a generation
@@ -119,7 +120,8 @@ public final class LinkPage implements WebFeature {
                 .forEach(file -> files.putIfAbsent(file.file().fileId(), listed(visit, file)));
         String fileId = Optional.ofNullable(visit.context().queryParam("file"))
                 .or(() -> files.values().stream()
-                        .filter(file -> !Set.of("replaced", "corrected").contains(file.state()))
+                        .filter(file ->
+                                !Set.of("replaced", "renamed", "corrected").contains(file.state()))
                         .map(Listed::fileId)
                         .findFirst())
                 .orElse("");
@@ -143,7 +145,7 @@ public final class LinkPage implements WebFeature {
 
     private Optional<Shown> shown(Visit visit, Known known) throws IOException, InterruptedException {
         String after = visit.context().queryParam("after");
-        if (known.open().isPresent() && !known.open().get().view().file().key().equals(after)) {
+        if (known.open().isPresent() && !isUnchanged(known.open().get(), after)) {
             return Optional.of(result(visit, known.open().get()));
         }
         // A file outside the sender's folder is no one's while it is processed again.
@@ -152,6 +154,13 @@ public final class LinkPage implements WebFeature {
                 .findFirst()
                 .map(file -> Shown.working(file.fileId(), file.name()))
                 .or(() -> Optional.ofNullable(after).map(any -> Shown.working("", "")));
+    }
+
+    /** An answer to a doubt may change the state of a generation without bringing a new one. */
+    private static boolean isUnchanged(OwnFile own, @Nullable String after) {
+        return own.view().file().key().equals(after)
+                && own.view().known().doubt().isEmpty()
+                && (own.question().isPresent() || LinkView.hasRejects(own.view()));
     }
 
     private Shown result(Visit visit, OwnFile own) throws IOException, InterruptedException {
@@ -168,7 +177,7 @@ public final class LinkPage implements WebFeature {
             }
             rows = listing.rows()
                     .filter(found ->
-                            found.found().file().key().equals(view.file().key()));
+                            found.found().file().key().equals(view.stored().key()));
         }
         return new Shown(
                 file, view.file().key(), Optional.of(receipts.of(view, visit.texts())), Optional.empty(), rows);

@@ -1,13 +1,12 @@
 package io.landfall.bot.link;
 
 import io.landfall.bot.file.FileView;
+import io.landfall.bot.file.ShownQuestion;
 import io.landfall.bot.receipt.Receipt;
 import io.landfall.bot.rows.RejectsView;
-import io.landfall.contract.reading.Question;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * All that the page of a sender shows.
@@ -43,7 +42,7 @@ public record LinkView(
             Listed file,
             String key,
             Optional<Receipt> receipt,
-            Optional<Question> question,
+            Optional<ShownQuestion> question,
             Optional<RejectsView> rejects) {
         static Shown working(String fileId, String name) {
             return new Shown(
@@ -68,9 +67,7 @@ public record LinkView(
 
     /** Whether a file has rows that can be corrected now. */
     static boolean hasRejects(FileView file) {
-        return file.hasTooManyRejects()
-                || (Set.of("partly", "empty", "unusual").contains(file.state())
-                        && file.rows().quarantined() > 0);
+        return file.hasTooManyRejects() || (file.counts() && file.rows().quarantined() > 0);
     }
 
     @Override

@@ -94,6 +94,23 @@ public final class OutgoingMessages {
         transaction.update("update outgoing_message set topic = ? where chat_id = ? and seq > ?", topic, chatId, last);
     }
 
+    /** Changes a message if there is one. */
+    public void edit(Transaction transaction, String key, long chatId, Content.Text content) {
+        if (transaction.exists("select 1 from outgoing_message where message_key = ?", key)) {
+            put(transaction, key, chatId, content);
+        }
+    }
+
+    /** Gives a message another key, unless that is in use. */
+    public void rename(Transaction transaction, String key, String other) {
+        transaction.update(
+                "update outgoing_message set message_key = ? where message_key = ? and not exists (select 1 from outgoing_message where message_key = ?)",
+                other,
+                key,
+                other);
+        transaction.update("update outgoing_message set reply_to = ? where reply_to = ?", other, key);
+    }
+
     /** Changes all texts that answer a message; documents stay as they are. */
     public void changeAnswers(Transaction transaction, String key, Content.Text content) {
         List<OutgoingMessage> answers = transaction.query(COLUMNS + "where reply_to = ?", OutgoingMessages::read, key);

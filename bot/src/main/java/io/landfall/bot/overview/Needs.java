@@ -11,11 +11,16 @@ import java.util.Map;
  *
  * @param files the newest files that need attention
  * @param fileCount how many there are in all
+ * @param undecided the newest dismissed files that are still amber or wait for an answer
  * @param withoutSender the newest stored files whose sender is not known
  * @param incomplete which files are missing that the contract expects by name, by the first days of their periods
  */
 public record Needs(
-        List<FileView> files, int fileCount, List<FileView> withoutSender, Map<LocalDate, Message> incomplete) {
+        List<FileView> files,
+        int fileCount,
+        List<FileView> undecided,
+        List<FileView> withoutSender,
+        Map<LocalDate, Message> incomplete) {
 
     /** Whether nothing does. */
     public boolean isEmpty() {

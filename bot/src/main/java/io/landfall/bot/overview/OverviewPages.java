@@ -90,6 +90,7 @@ public final class OverviewPages implements WebFeature {
         return new Needs(
                 attention.newest(transaction, dataset, MAX_FILES),
                 attention.count(transaction, dataset),
+                attention.undecided(transaction, dataset, MAX_FILES),
                 contract.senders().all().isEmpty()
                         ? List.of()
                         : attention.withoutSender(transaction, dataset, MAX_FILES),

@@ -20,7 +20,7 @@ final class OwnMessages {
 
     /** Messages that quote others, such as an answered question, may have one of these inside. */
     private static final Pattern FOREIGN = Pattern.compile(
-            "(unusual|comparison|replace|sql|sender)\\..*|.*(same-rows|same-content|foreign|uncoded).*");
+            "(unusual|comparison|doubt|effect|replace|sql|sender)\\..*|.*(same-rows|same-content|foreign|uncoded).*");
 
     /** How a file differs from what the contract declares means nothing to someone who never saw the contract. */
     private static final Set<String> TECHNICAL =

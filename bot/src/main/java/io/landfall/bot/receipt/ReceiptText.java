@@ -3,6 +3,7 @@ package io.landfall.bot.receipt;
 import io.landfall.bot.file.FileView;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.text.UntrustedText;
 import java.util.List;
@@ -49,7 +50,7 @@ final class ReceiptText {
                 text.line().say("more", file.rows().quarantined() - rejects.size());
             }
         }
-        if (file.state().equals("asking")) {
+        if (file.is(FileStatus.WAITS)) {
             text.line().say("receipt.answer");
         }
         return text.markup();

@@ -5,6 +5,7 @@ import io.landfall.bot.file.FileView;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.totals.FileTotals;
 import io.landfall.bot.totals.KeptFileTotals;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.total.UnitTotals;
@@ -62,11 +63,13 @@ public final class ReceiptWriter {
 
     /** The state of a file as its sender sees it. */
     public static String outcome(FileView file) {
-        return switch (file.state()) {
-            case "unusual" -> file.rows().quarantined() > 0 ? "partly" : "stored";
-            case "proposed" -> "waiting";
-            default -> file.replacedBy().isPresent() ? "replaced" : file.state();
-        };
+        if (file.counts()) {
+            return FileView.word(file.rows());
+        }
+        if (file.is(FileStatus.COPY_OF_WITHDRAWN)) {
+            return "withdrawn";
+        }
+        return file.known().waitsForProposal() ? "waiting" : file.state();
     }
 
     private Optional<FileTotals> totals(FileView file) {
@@ -74,7 +77,7 @@ public final class ReceiptWriter {
                 ? Optional.of(FileTotals.NONE)
                 : datasets.contract(file.file().dataset())
                         .flatMap(contract ->
-                                totals.of(contract, file.file(), file.since().orElse(Instant.EPOCH)));
+                                totals.of(contract, file.stored(), file.since().orElse(Instant.EPOCH)));
     }
 
     private static List<Receipt.Line> counts(RowCounts rows, Texts texts) {

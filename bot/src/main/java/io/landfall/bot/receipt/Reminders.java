@@ -72,6 +72,7 @@ public final class Reminders {
         List<String> checked = transaction.query(
                 "select sender, name from landed_file where dataset = ? and (in_working or (in_attention and stage = 'ASKING')) and arrived_at > ?",
                 row -> Transaction.text(row, "sender")
+                        .map(contract.senders()::nameOf)
                         .orElse(contract.senders().ofPath(row.getString("name")).orElse("")),
                 contract.dataset(),
                 now.minus(MAX_CHECK));

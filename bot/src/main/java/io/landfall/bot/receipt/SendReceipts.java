@@ -18,6 +18,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.layout.CorrectionName;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -49,7 +50,7 @@ public final class SendReceipts implements EventReaction {
     private static final Set<EventType> OUTCOMES =
             Set.of(EventType.FILE_ARRIVED, EventType.FILE_VALIDATED, EventType.FILE_SEALED, EventType.FILE_FAILED);
     private static final Set<String> REPORTED =
-            Set.of("stored", "partly", "empty", "failed", "duplicate", "asking", "waiting");
+            Set.of("stored", "partly", "empty", "failed", "duplicate", "left-out", "asking", "waiting");
 
     private final Database database;
     private final Datasets datasets;
@@ -102,7 +103,11 @@ public final class SendReceipts implements EventReaction {
             String known = files.of(transaction, file.fileId()).stream()
                     .filter(version -> version.file().generation() < file.generation())
                     .findFirst()
-                    .map(SendReceipts::digest)
+                    .map(earlier -> digest(
+                            earlier,
+                            earlier.is(FileStatus.REPLACED)
+                                    ? FileView.word(earlier.rows())
+                                    : ReceiptWriter.outcome(earlier)))
                     .orElse("");
             transaction.update(
                     "insert into receipt (file_id, due_at, reported) values (?, ?, ?)",
@@ -112,13 +117,22 @@ public final class SendReceipts implements EventReaction {
         }
     }
 
+    /** Looks again at a file that an event has marked, since its state may follow the event. */
+    public void changed(Transaction transaction, FileRef file) {
+        transaction.update("update receipt set due_at = ? where file_id = ?", clock.instant(), file.fileId());
+    }
+
     private static String digest(FileView file) {
+        return digest(file, ReceiptWriter.outcome(file));
+    }
+
+    private static String digest(FileView file, String outcome) {
         return String.join(
                 " ",
                 file.content(),
-                ReceiptWriter.outcome(file),
+                outcome,
                 file.rows().stored() + "/" + file.rows().quarantined(),
-                file.sender());
+                file.known().sender().orElse(""));
     }
 
     /** Queues the receipts that are ready; returns when to look again. */
@@ -166,7 +180,7 @@ public final class SendReceipts implements EventReaction {
         if (contract.isEmpty()) {
             return datasets.named(dataset).isEmpty();
         }
-        // A sealed file has its sender from the job, maybe in an event that is still to come.
+        // A sealed file has its sender from the job.
         String sender = file.sender().isEmpty() && file.contract().isEmpty()
                 ? contract.get().senders().ofPath(file.file().name()).orElse("")
                 : file.sender();
@@ -194,9 +208,9 @@ public final class SendReceipts implements EventReaction {
             Transaction transaction, Pending pending, FileView file, DatasetContract contract, Contact contact) {
         Texts texts = messages.texts(transaction, contact);
         Receipt receipt = receipts.of(file, texts);
-        boolean needsWorkbook = (file.hasTooManyRejects()
-                        || (!file.contract().isEmpty() && file.rows().quarantined() > 0))
-                && file.rows().quarantined() * contract.columns().size() <= MAX_WORKBOOK_CELLS;
+        boolean needsWorkbook =
+                (file.hasTooManyRejects() || (file.counts() && file.rows().quarantined() > 0))
+                        && file.rows().quarantined() * contract.columns().size() <= MAX_WORKBOOK_CELLS;
         Optional<Boolean> hasWorkbook =
                 needsWorkbook ? workbook(transaction, pending, file.file(), texts) : Optional.of(false);
         if (!receipt.isComplete() || hasWorkbook.isEmpty()) {
@@ -207,8 +221,11 @@ public final class SendReceipts implements EventReaction {
                 Layout.rejectsWorkbook(contract.dataset(), pending.fileId()),
                 texts.get("receipt.workbook"));
         String html = ReceiptText.html(file, contact.sender(), receipt, texts);
-        String remedy =
-                !hasWorkbook.get() && file.rows().quarantined() > 0 ? "\n\n" + texts.get("receipt.no-workbook") : "";
+        String remedy = !hasWorkbook.get()
+                        && !file.is(FileStatus.LEFT_OUT)
+                        && file.rows().quarantined() > 0
+                ? "\n\n" + texts.get("receipt.no-workbook")
+                : "";
         messages.put(
                 transaction,
                 contact,

@@ -1,10 +1,13 @@
 package io.landfall.bot.sender;
 
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.file.FileState;
+import io.landfall.bot.file.FileStates;
 import io.landfall.bot.receipt.Reminders;
 import io.landfall.bot.schedule.DeliveryGrid;
 import io.landfall.bot.totals.SenderTotals;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.schedule.Delivery;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -44,6 +47,9 @@ public final class DeliveryTable {
     /** Deliveries with a file that came in time and has since given way to a corrected one. */
     private final Set<SenderTotals.Key> corrected = new HashSet<>();
 
+    /** The key of an amber file, dismissed or not, by its delivery. */
+    private final Map<SenderTotals.Key, String> amber = new HashMap<>();
+
     /** What the grid shows. */
     public enum State {
         DELIVERED("stored"),
@@ -51,6 +57,8 @@ public final class DeliveryTable {
         LATE("late"),
         /** Rows were rejected, or a file came and is not stored. */
         CORRECTION("partly"),
+        /** Its file counts, and is amber. */
+        UNCONFIRMED("unusual"),
         MISSING("failed"),
         AWAITED(""),
         EXCUSED(""),
@@ -99,17 +107,43 @@ public final class DeliveryTable {
                         row -> Transaction.instant(row, "min").orElse(now),
                         contract.dataset())
                 .get(0);
+        transaction
+                .query(
+                        "select body from landed_file where dataset = ? and unusual order by listed_at desc limit ?",
+                        FileStates::read,
+                        contract.dataset(),
+                        MAX_FILES)
+                .forEach(this::markAmber);
         for (SentFile file : files(transaction, "in_attention")) {
             needingAttention.put(file.id(), file.key());
             if (!file.isStored()) {
                 attempts.putIfAbsent(
-                        new SenderTotals.Key(file.sender(), nearest(file).from()), file.key());
+                        new SenderTotals.Key(
+                                file.sender(), nearest(file.arrived()).from()),
+                        file.key());
             }
         }
-        for (SentFile file : files(transaction, "not newest and rows_stored > 0")) {
-            Delivery delivery = nearest(file);
+        for (SentFile file : files(transaction, "not in_stored and rows_stored > 0")) {
+            Delivery delivery = nearest(file.arrived());
             if (!file.arrived().isAfter(delivery.due())) {
                 corrected.add(new SenderTotals.Key(file.sender(), delivery.from()));
+            }
+        }
+    }
+
+    private void markAmber(FileState file) {
+        String sender = contract.senders().nameOf(file.sender().orElse(""));
+        Optional<Span> span = file.kept()
+                .map(kept -> kept.version().facts())
+                .flatMap(facts -> facts.span().or(() -> facts.date().map(date -> new Span(date, date))));
+        for (LocalDate period : periods) {
+            Span days =
+                    new Span(period.atStartOfDay(), grid.rules().on(period).to().atStartOfDay()).wholeDays();
+            if (span.map(days::overlaps)
+                    .orElseGet(() ->
+                            nearest(file.since().orElse(Instant.EPOCH)).from().equals(period))) {
+                amber.putIfAbsent(
+                        new SenderTotals.Key(sender, period), file.file().key());
             }
         }
     }
@@ -117,7 +151,7 @@ public final class DeliveryTable {
     private List<SentFile> files(Transaction transaction, String condition) {
         return transaction.query(
                 "select file_id, file_key, sender, name, arrived_at, in_stored from landed_file where dataset = ? and arrived_at is not null and "
-                        + condition + " order by seq desc limit ?",
+                        + condition + " order by listed_at desc limit ?",
                 row -> new SentFile(
                         row.getString("file_id"),
                         row.getString("file_key"),
@@ -131,16 +165,16 @@ public final class DeliveryTable {
     private String sender(ResultSet row) throws SQLException {
         String name = row.getString("name");
         return Transaction.text(row, "sender")
+                .map(contract.senders()::nameOf)
                 .or(() -> contract.senders().ofPath(name))
                 .orElse("");
     }
 
     /** The delivery whose deadline is nearest to a file's arrival. */
-    private Delivery nearest(SentFile file) {
-        Delivery after = grid.dueAfter(file.arrived());
-        boolean isNearer = Duration.between(file.arrived(), after.due())
-                        .compareTo(Duration.between(after.dueBefore(), file.arrived()))
-                <= 0;
+    private Delivery nearest(Instant arrived) {
+        Delivery after = grid.dueAfter(arrived);
+        boolean isNearer =
+                Duration.between(arrived, after.due()).compareTo(Duration.between(after.dueBefore(), arrived)) <= 0;
         return isNearer ? after : grid.rules().on(after.from().minusDays(1));
     }
 
@@ -163,6 +197,12 @@ public final class DeliveryTable {
     public Cell cell(String sender, LocalDate period) {
         SenderTotals.Key key = new SenderTotals.Key(sender, period);
         SenderTotals.Arrival arrival = totals.arrivals().get(key);
+        if (arrival != null && amber.containsKey(key)) {
+            return new Cell(
+                    State.UNCONFIRMED,
+                    Optional.of(amber.get(key)),
+                    Optional.of(arrival.first()).filter(Instant.EPOCH::isBefore));
+        }
         if (arrival != null) {
             Optional<String> faulty = arrival.withRejects().stream()
                     .flatMap(id -> Stream.ofNullable(needingAttention.get(id)))

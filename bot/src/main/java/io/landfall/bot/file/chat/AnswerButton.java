@@ -69,7 +69,7 @@ public final class AnswerButton implements ButtonAction {
         String action = press.argument().substring(press.argument().indexOf(':') + 1);
         Optional<Request> request = files.find(transaction, press).flatMap(state -> request(state, action));
         if (request.isEmpty()) {
-            return press.texts().get("unknown-file");
+            return press.texts().get(files.find(transaction, press).isPresent() ? "version.outdated" : "unknown-file");
         }
         CommandCall asked = press.asCommand();
         PendingCommand command = PendingCommand.of(

@@ -4,6 +4,7 @@ import io.landfall.bot.file.FileStage;
 import io.landfall.bot.file.FileState;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.ledger.FileReading;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +45,9 @@ final class DetailsText {
                 .filter(failure -> failure.question().isEmpty())
                 .ifPresent(failure -> text.line()
                         .say(
-                                state.isDuplicate() ? "details.duplicate" : "details.failed",
+                                state.is(FileStatus.COPY, FileStatus.COPY_OF_WITHDRAWN)
+                                        ? "details.duplicate"
+                                        : "details.failed",
                                 failure.stage(),
                                 failure.reason())
                         .text(" ")

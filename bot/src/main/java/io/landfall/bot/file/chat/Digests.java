@@ -75,6 +75,21 @@ public final class Digests {
         return open.or(() -> Optional.of(file.key()));
     }
 
+    /** Whether a generation was ever shown. */
+    boolean knows(Transaction transaction, FileRef file) {
+        return transaction.exists("select 1 from first_seen where file_key = ?", file.key());
+    }
+
+    /** Shows a generation where an earlier one was shown. */
+    void takeOver(Transaction transaction, FileRef earlier, FileRef file) {
+        transaction.update(
+                "insert into first_seen values (?, ?, (select digest_key from first_seen where file_key = ?))",
+                file.key(),
+                Instant.EPOCH,
+                earlier.key());
+        transaction.update("update first_seen set digest_key = null where file_key = ?", earlier.key());
+    }
+
     /** Notes a change of a file; whether it has no message of its own. */
     boolean change(Transaction transaction, FileRef file) {
         return change(transaction, file, 0);

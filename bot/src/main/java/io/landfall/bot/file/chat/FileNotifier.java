@@ -3,50 +3,66 @@ package io.landfall.bot.file.chat;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.event.EventReaction;
+import io.landfall.bot.file.FileLists;
 import io.landfall.bot.file.FileState;
 import io.landfall.bot.file.FileStates;
+import io.landfall.bot.file.Verdict;
 import io.landfall.bot.outgoing.Chats;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.reading.Question;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Updates the message of a file in every subscribed chat, or the one that it shares with others. */
+/**
+ * Keeps the progress of files, and the message of each in the subscribed chats. Only an event begins a message, so filling the tables
+ * anew sends nothing. What the message says in the end comes from the state.
+ */
 public final class FileNotifier implements EventReaction {
-    /** Events that change other generations, or are changed by them. */
-    private static final Set<EventType> CONCERN_OTHERS =
-            Set.of(EventType.FILE_ARRIVED, EventType.FILE_VALIDATED, EventType.FILE_FAILED, EventType.FILE_WITHDRAWN);
+    /** What these report is taken from the ledger. */
+    private static final Set<EventType> OUTCOMES = Set.of(
+            EventType.FILE_VALIDATED,
+            EventType.FILE_PREPROCESSED,
+            EventType.FILE_SEALED,
+            EventType.FILE_FAILED,
+            EventType.FILE_CORRECTED,
+            EventType.FILE_WITHDRAWN);
 
-    private final FileStates files;
+    private final FileStates files = new FileStates();
     private final Digests digests;
     private final OpenQuestions questions;
     private final Datasets datasets;
     private final Chats chats;
     private final OutgoingMessages messages;
     private final Duration eraseAfter;
+    private final Clock clock;
 
     /** Takes its parts. */
     public FileNotifier(
-            FileStates files,
             Digests digests,
             OpenQuestions questions,
             Datasets datasets,
             Chats chats,
             OutgoingMessages messages,
-            Duration eraseAfter) {
-        this.files = files;
+            Duration eraseAfter,
+            Clock clock) {
         this.digests = digests;
         this.questions = questions;
         this.datasets = datasets;
         this.chats = chats;
         this.messages = messages;
         this.eraseAfter = eraseAfter;
+        this.clock = clock;
     }
 
     /** Key of the message of a file in a chat. */
@@ -60,59 +76,159 @@ public final class FileNotifier implements EventReaction {
     }
 
     private void update(Transaction transaction, FileRef file, StageEvent event) {
+        boolean isFirst = (!file.wasCollected() || event.type() == EventType.FILE_FAILED)
+                && transaction.update(
+                                "insert into unannounced_file select ?, ? where not exists (select 1 from first_seen where file_key = ?) on conflict do nothing",
+                                file.key(),
+                                event.time(),
+                                file.key())
+                        > 0;
+        if (!OUTCOMES.contains(event.type())) {
+            progress(transaction, file, event);
+        }
+        if (isFirst) {
+            files.find(transaction, file.key()).ifPresent(state -> announce(transaction, state));
+        }
+    }
+
+    private void progress(Transaction transaction, FileRef file, StageEvent event) {
         Optional<FileState> known = files.find(transaction, file.key());
         FileState state = known.orElse(FileState.of(file)).apply(event);
-        if (CONCERN_OTHERS.contains(event.type()) || (known.isEmpty() && file.generation() > 1)) {
+        if (event.type() == EventType.FILE_ARRIVED || (known.isEmpty() && file.generation() > 1)) {
             for (FileState other : files.generations(transaction, file.fileId())) {
                 if (other.file().generation() != file.generation()) {
                     state = state.beside(other);
-                    FileState moved = other.beside(state);
-                    if (!moved.equals(other)) {
-                        show(transaction, moved, event.time());
-                    }
+                    keep(transaction, Optional.of(other), other.beside(state));
                 }
             }
         }
-        if (known.isEmpty() && !file.wasCollected()) {
-            digests.begin(transaction, state, event.time());
-        }
-        // An event that comes again must not rewrite a message that an older version of the bot wrote.
-        if (!known.equals(Optional.of(state))) {
-            show(transaction, state, event.time());
+        keep(transaction, known, state);
+    }
+
+    /** Keeps and shows progress. */
+    void keep(Transaction transaction, Optional<FileState> before, FileState now) {
+        if (!before.equals(Optional.of(now))) {
+            files.keep(transaction, now);
+            FileLists.update(transaction, now.file().fileId());
+            show(transaction, before, now);
         }
     }
 
-    /** Keeps a state, and shows it in the chats that were subscribed when it happened. */
-    void show(Transaction transaction, FileState state, Instant happened) {
-        files.keep(transaction, state);
-        showMessage(transaction, state, happened);
-        questions.update(transaction, state, happened);
-    }
-
-    private void showMessage(Transaction transaction, FileState state, Instant happened) {
-        boolean isQuiet = state.file().wasCollected() && state.failed().isEmpty();
-        if (isQuiet || digests.change(transaction, state.file())) {
+    /** Shows a generation that has changed. */
+    public void show(Transaction transaction, Optional<FileState> before, FileState now) {
+        questions.update(transaction, now, clock.instant());
+        if (announce(transaction, now) || before.isEmpty()) {
             return;
         }
-        for (long chatId : chats.subscribed(transaction, happened, state.file().dataset())) {
+        FileState old = before.get();
+        if (!old.openQuestion().map(Question::id).equals(now.openQuestion().map(Question::id))) {
+            questions.ask(
+                    transaction, now, old.over() ? clock.instant() : now.since().orElse(clock.instant()));
+        }
+        // An upgrade and an expiry concern many files at once, and change no message.
+        boolean isUpgrade = old.verdict().isEmpty()
+                && old.status().isPresent()
+                && (old.is(FileStatus.WITHDRAWN) || !now.is(FileStatus.WITHDRAWN));
+        if (!isUpgrade
+                && !now.is(FileStatus.EXPIRED)
+                && !text(old, messages.texts()).equals(text(now, messages.texts()))) {
+            edit(transaction, now);
+        }
+    }
+
+    /** Begins the message of a generation that an event has named, once it is known to be news. Returns whether it did. */
+    private boolean announce(Transaction transaction, FileState state) {
+        FileRef file = state.file();
+        Optional<Instant> seen = transaction.first(
+                "select seen_at from unannounced_file where file_key = ?",
+                row -> Transaction.instant(row, "seen_at").orElseThrow(),
+                file.key());
+        if (seen.isEmpty()) {
+            return false;
+        }
+        List<FileState> earlier = earlier(transaction, file);
+        if (!state.over()
+                && state.waitsFor().isEmpty()
+                && earlier.stream().anyMatch(other -> mayRepeat(state, other))) {
+            return false;
+        }
+        transaction.update("delete from unannounced_file where file_key = ?", file.key());
+        if (state.is(Verdict.Role.RECORD) || state.is(FileStatus.WITHDRAWN)) {
+            return false;
+        }
+        if (!earlier.isEmpty() && repeats(state, earlier.get(0))) {
+            takeOver(transaction, earlier.get(0).file(), file);
+            edit(transaction, state);
+        } else {
+            digests.begin(transaction, state, seen.get());
+            if (!digests.change(transaction, file)) {
+                for (long chatId : chats.subscribed(transaction, seen.get(), file.dataset())) {
+                    messages.put(
+                            transaction,
+                            messageKey(file, chatId),
+                            chatId,
+                            text(state, messages.texts(transaction, chatId)));
+                }
+            }
+        }
+        questions.ask(transaction, state, seen.get());
+        return true;
+    }
+
+    /** The finished generations before one, the newest first, without touches and decisions. */
+    private List<FileState> earlier(Transaction transaction, FileRef file) {
+        return file.generation() == 1
+                ? List.of()
+                : files.generations(transaction, file.fileId()).stream()
+                        .filter(other -> other.file().generation() < file.generation()
+                                && other.status().isPresent())
+                        .filter(other -> !other.is(Verdict.Role.RECORD) || digests.knows(transaction, other.file()))
+                        .sorted(Comparator.comparingInt(other -> -other.file().generation()))
+                        .toList();
+    }
+
+    private static boolean mayRepeat(FileState working, FileState other) {
+        return working.length().isEmpty() || working.length().equals(other.length());
+    }
+
+    private static boolean repeats(FileState state, FileState other) {
+        Optional<String> terms = state.verdict().map(verdict -> verdict.entry().terms());
+        return state.isRefused()
+                || (terms.isPresent()
+                        && !state.content().isEmpty()
+                        && terms.equals(
+                                other.verdict().map(verdict -> verdict.entry().terms())));
+    }
+
+    /** A generation that changes nothing goes on in the message of the one before. */
+    private void takeOver(Transaction transaction, FileRef earlier, FileRef file) {
+        digests.takeOver(transaction, earlier, file);
+        for (long chatId : chats.subscribed(transaction, clock.instant(), file.dataset())) {
+            messages.rename(transaction, messageKey(earlier, chatId), messageKey(file, chatId));
+        }
+    }
+
+    private void edit(Transaction transaction, FileState state) {
+        if (digests.change(transaction, state.file())) {
+            return;
+        }
+        for (long chatId :
+                chats.subscribed(transaction, clock.instant(), state.file().dataset())) {
             String key = messageKey(state.file(), chatId);
             Texts texts = messages.texts(transaction, chatId);
-            messages.put(
-                    transaction,
-                    key,
-                    chatId,
-                    FileText.of(
-                            state,
-                            datasets.title(state.file().dataset()),
-                            datasets.columnTitles(state.file().dataset()),
-                            eraseAfter,
-                            texts));
-            if (state.withdrawn().isPresent()) {
+            messages.edit(transaction, key, chatId, text(state, texts));
+            if (state.is(FileStatus.WITHDRAWN, FileStatus.RENAMED)) {
                 messages.changeAnswers(
                         transaction,
                         key,
-                        Content.Text.of(texts.get(state.isReplaced() ? "replace.kept" : "file.withdrawn")));
+                        Content.Text.of(
+                                texts.get(state.is(FileStatus.RENAMED) ? "receipt.renamed" : "file.withdrawn")));
             }
         }
+    }
+
+    private Content.Text text(FileState state, Texts texts) {
+        String dataset = state.file().dataset();
+        return FileText.of(state, datasets.title(dataset), datasets.columnTitles(dataset), eraseAfter, texts);
     }
 }

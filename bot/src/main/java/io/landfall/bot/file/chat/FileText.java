@@ -2,11 +2,14 @@ package io.landfall.bot.file.chat;
 
 import io.landfall.bot.file.FileStage;
 import io.landfall.bot.file.FileState;
+import io.landfall.bot.file.FileView;
+import io.landfall.bot.file.Verdict;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
@@ -36,29 +39,61 @@ public final class FileText {
             FileState state, String dataset, UnaryOperator<String> titles, Duration eraseAfter, Texts texts) {
         HtmlText text = new HtmlText(texts);
         writeTitle(text, state, dataset, texts);
-        if (state.withdrawn().isPresent()) {
-            text.line().sentence(state.withdrawn().get().coded()).line();
-            return Content.Text.of(
-                    text.text(state.isReplaced() ? texts.get("replace.kept") : erasure(eraseAfter, texts))
-                            .markup());
+        if (state.is(FileStatus.WITHDRAWN)) {
+            state.withdrawn().ifPresent(by -> text.line().sentence(by.coded()));
+            return Content.Text.of(text.line().text(erasure(eraseAfter, texts)).markup());
         }
         if (state.waitEnd().isPresent()) {
             return Content.Text.of(
                     text.line().say(state.waitEnd().get().textKey()).markup());
         }
-        if (state.openQuestion().isPresent()) {
+        if (state.is(FileStatus.WAITS) && !state.wentOn()) {
             return new Content.Text(text.line().say("file.asks").markup(), answerButtons(state, texts), true);
         }
-        if (state.isUnusual() && !state.needsConfirmation()) {
-            return Content.Text.of(
-                    text.line().say("file.went-on", state.wentOnAs().orElse(0)).markup());
+        if (state.wentOn()
+                || state.is(
+                        FileStatus.REPLACED,
+                        FileStatus.LEFT_OUT,
+                        FileStatus.RENAMED,
+                        FileStatus.COPY_OF_WITHDRAWN,
+                        FileStatus.EXPIRED)) {
+            writeEnd(text.line(), state, texts);
+            return Content.Text.of(text.markup());
         }
-        if (state.needsConfirmation()) {
+        writeResult(text, state, titles, texts);
+        return new Content.Text(text.markup(), buttons(state, texts), false);
+    }
+
+    /** Why its rows don't count. */
+    private static void writeEnd(HtmlText text, FileState state, Texts texts) {
+        if (state.next() > 0) {
+            text.say(
+                    state.is(Verdict.Role.RECORD) && state.next() < state.file().generation()
+                            ? "version.unchanged"
+                            : "file.went-on",
+                    state.next());
+            return;
+        }
+        String word = FileView.word(state);
+        state.verdict()
+                .flatMap(Verdict::other)
+                .ifPresent(other -> text.text(texts.get("version.other." + word) + " ")
+                        .name(other.name())
+                        .line());
+        text.say("version.end." + word);
+    }
+
+    private static void writeResult(HtmlText text, FileState state, UnaryOperator<String> titles, Texts texts) {
+        if (state.doubt().isPresent()) {
+            text.line()
+                    .sentence(state.doubt().get().text())
+                    .line()
+                    .say("version.amber")
+                    .line();
+        } else if (state.needsConfirmation()) {
             text.line().bold(texts.get("unusual.title")).line();
             writeNotes(text, state.notes().stream().filter(Unusual::isReason).toList(), MOST_NOTES);
             text.say("unusual.advice").line();
-        } else if (state.wentOn()) {
-            text.line().say("file.went-on", state.wentOnAs().orElse(0)).line();
         } else if (state.corrected().isPresent()) {
             text.line();
             writeNotes(text, state.corrected().get().codedNotes(), MOST_NOTES);
@@ -76,6 +111,11 @@ public final class FileText {
                     .say(whyNoneStored(state.sealed().orElseThrow().rows()))
                     .line();
         }
+        writeRemarks(text, state);
+    }
+
+    private static void writeRemarks(HtmlText text, FileState state) {
+        state.gaps().forEach(gap -> text.line().text("⚠️ ").note(gap).line());
         List<Message> notes =
                 state.notes().stream().filter(note -> !Unusual.isReason(note)).toList();
         if (!notes.isEmpty()) {
@@ -85,8 +125,9 @@ public final class FileText {
         state.failed()
                 .filter(failure -> state.sealed().isEmpty() && !state.wentOn())
                 .ifPresent(failure -> {
-                    writeSaid(text.line(), state.isDuplicate() ? "file.duplicate" : "file.failed", failure.coded());
-                    if (!state.isDuplicate()) {
+                    writeSaid(
+                            text.line(), state.is(FileStatus.COPY) ? "file.duplicate" : "file.failed", failure.coded());
+                    if (!state.is(FileStatus.COPY)) {
                         text.say("file.again").line();
                     }
                 });
@@ -94,7 +135,6 @@ public final class FileText {
                 .ifPresent(
                         news -> writeSaid(text.line(), news.made() ? "file.report" : "file.no-report", news.message()));
         state.cleared().ifPresent(cleared -> writeCleared(text, cleared));
-        return new Content.Text(text.markup(), buttons(state, texts), false);
     }
 
     /** What becomes of a withdrawn file, and when. */
@@ -105,28 +145,21 @@ public final class FileText {
 
     /** The mark of a file in lists. */
     static String mark(FileState state) {
-        if (state.withdrawn().isPresent()) {
-            return state.isReplaced() ? "➡️" : "🚫";
-        }
-        if (state.isUnusual()) {
-            return state.needsConfirmation() ? "⚠️" : "➡️";
-        }
-        if (state.sealed().isPresent()) {
-            return state.hasNoStoredRow() ? "⚠️" : "✅";
-        }
-        if (state.corrected().isPresent()) {
-            return "✏️";
-        }
-        if (state.wentOn() || state.waitEnd().isPresent()) {
+        if (state.waitEnd().isPresent() || (state.wentOn() && !state.is(FileStatus.WITHDRAWN))) {
             return "➡️";
         }
-        if (state.question().isPresent()) {
-            return "❓";
-        }
-        if (state.isDuplicate()) {
-            return "⏭️";
-        }
-        return state.failed().isPresent() ? "❌" : "⏳";
+        return state.status()
+                .map(status -> switch (status) {
+                    case COUNTS -> state.hasNoStoredRow() || !state.gaps().isEmpty() ? "⚠️" : "✅";
+                    case AMBER, COPY_OF_WITHDRAWN -> "⚠️";
+                    case WAITS -> "❓";
+                    case FAILED -> "❌";
+                    case COPY -> "⏭️";
+                    case RENAMED, REPLACED, LEFT_OUT, EXPIRED -> "➡️";
+                    case WITHDRAWN -> "🚫";
+                    case CORRECTION -> "✏️";
+                })
+                .orElse("⏳");
     }
 
     /** One line a note; the rest in one line. */
@@ -149,7 +182,7 @@ public final class FileText {
 
     private static void writeStages(HtmlText text, FileState state, Texts texts) {
         for (FileStage stage : FileStage.values()) {
-            if (state.passed(stage) || !state.isDuplicate()) {
+            if (state.passed(stage) || !state.is(FileStatus.COPY)) {
                 writeStage(text, state, stage, texts);
             }
         }
@@ -234,7 +267,7 @@ public final class FileText {
                     texts.get("file.answer"),
                     QuestionsCommand.WORD + ":" + state.file().key())));
         }
-        if (!state.isDuplicate()
+        if (!state.is(FileStatus.COPY)
                 && state.reading().filter(FileReading::answered).isPresent()) {
             buttons.addAll(AnswerButton.reopening(state.file(), texts));
         }
@@ -251,7 +284,10 @@ public final class FileText {
             return List.of(List.of(new Button(
                     texts.get("file.accept"), "accept:" + state.file().dataset())));
         }
-        if (state.question().isPresent() || (!state.over() && state.rows().isEmpty())) {
+        if (state.doubt().isPresent()) {
+            return answerButtons(state, texts);
+        }
+        if (!state.over() && state.rows().isEmpty()) {
             return List.of();
         }
         List<Button> row = new ArrayList<>();
@@ -269,7 +305,7 @@ public final class FileText {
                     texts.get("report"),
                     FileReportButton.WORD + ":" + state.file().key()));
         }
-        if (!state.isDuplicate()
+        if (!state.is(FileStatus.COPY)
                 && (state.sealed().isPresent() || state.failed().isPresent())) {
             again.add(new Button(
                     texts.get("reprocess"),

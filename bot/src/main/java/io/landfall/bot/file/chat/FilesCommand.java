@@ -8,6 +8,7 @@ import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.file.FileState;
 import io.landfall.bot.file.FileStates;
+import io.landfall.bot.file.FileView;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.OutgoingMessages;
@@ -15,6 +16,7 @@ import io.landfall.bot.person.Person;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.command.Role;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.ledger.RowCounts;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,20 +89,14 @@ public final class FilesCommand implements BotCommand, ButtonAction {
                                 ? texts.get("no-dataset")
                                 : datasets.title(state.file().dataset()))
                 .text(" · ");
-        if (state.withdrawn().isPresent()) {
-            text.say(state.isReplaced() ? "replace.state" : "files.withdrawn");
-        } else if (state.sealed().isPresent()) {
-            writeRows(text, state.sealed().get().rows());
-        } else if (state.isDuplicate()) {
+        if (state.is(FileStatus.COUNTS, FileStatus.AMBER)) {
+            writeRows(text, state.rows().orElse(RowCounts.NONE));
+        } else if (state.is(FileStatus.COPY)) {
             text.say("files.duplicate");
-        } else if (state.corrected().isPresent()) {
+        } else if (state.is(FileStatus.CORRECTION)) {
             text.say("files.corrected");
-        } else if (state.openQuestion().isPresent()) {
-            text.say("state.asking");
-        } else if (state.failed().isPresent() && !state.wentOn()) {
-            text.say("files.failed");
-        } else if (state.wentOn()) {
-            text.say("files.went-on", state.wentOnAs().orElse(0));
+        } else if (state.over()) {
+            text.say("state." + FileView.word(state));
         } else if (state.waitsFor().isPresent()) {
             text.say("files.waits");
         } else {

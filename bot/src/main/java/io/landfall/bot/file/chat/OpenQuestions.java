@@ -11,7 +11,6 @@ import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.person.Person;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.reading.Question;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,9 @@ import java.util.Optional;
 /** Knows which files wait with the same question, and keeps one message for each question in the subscribed chats. */
 public final class OpenQuestions {
     private static final int MAX_NAMES = 5;
+
+    /** With more open questions in a dataset, as after an upgrade, a doubt gets no message of its own. */
+    private static final int MAX_MESSAGES = 10;
 
     private final Datasets datasets;
     private final Chats chats;
@@ -35,28 +37,44 @@ public final class OpenQuestions {
     /** A question from when a file raises it until none waits. If it comes up again, it gets a new message. */
     private record Round(String questionKey, String askedWith) {}
 
-    /** Takes up the new state of a file. */
-    void update(Transaction transaction, FileState state, Instant happened) {
-        if (state.failed()
-                .filter(failure -> failure.reason().equals(Question.REASON))
-                .isEmpty()) {
+    /** Takes up the new state of a file, and changes the message of a question that it no longer has. */
+    void update(Transaction transaction, FileState state, Instant now) {
+        if (!state.over()) {
             return;
         }
         FileRef file = state.file();
         Optional<Round> before = round(transaction, "file_key", file.key());
         Optional<String> key = key(state);
-        if (key.isPresent() && before.isEmpty()) {
+        if (key.equals(before.map(Round::questionKey))) {
+            return;
+        }
+        if (before.isPresent()) {
+            transaction.update("delete from asking_file where file_key = ?", file.key());
+            show(transaction, before.get(), file.dataset(), now, false);
+        }
+        if (key.isPresent()) {
             Round round = round(transaction, "question_key", key.get()).orElse(new Round(key.get(), file.key()));
             transaction.update(
                     "insert into asking_file (file_key, question_key, asked_with) values (?, ?, ?)",
                     file.key(),
                     round.questionKey(),
                     round.askedWith());
-            show(transaction, round, file.dataset(), happened);
-        } else if (key.isEmpty() && before.isPresent()) {
-            transaction.update("delete from asking_file where file_key = ?", file.key());
-            show(transaction, before.get(), file.dataset(), happened);
         }
+    }
+
+    /** Shows the open question of a file, if it has one. */
+    void ask(Transaction transaction, FileState state, Instant happened) {
+        String dataset = state.file().dataset();
+        state.openQuestion()
+                .flatMap(any -> round(transaction, "file_key", state.file().key()))
+                .ifPresent(round -> {
+                    boolean isOneOfMany = state.doubt().isPresent()
+                            && transaction.exists(
+                                    "select distinct question_key from asking_file join landed_file using (file_key) where dataset = ? offset ? limit 1",
+                                    dataset,
+                                    MAX_MESSAGES);
+                    show(transaction, round, dataset, happened, !isOneOfMany);
+                });
     }
 
     private static Optional<String> key(FileState state) {
@@ -70,16 +88,18 @@ public final class OpenQuestions {
                 value);
     }
 
-    private void show(Transaction transaction, Round round, String dataset, Instant happened) {
+    private void show(Transaction transaction, Round round, String dataset, Instant happened, boolean isNews) {
         Optional<ShownQuestion> asked = find(transaction, round.questionKey());
         for (long chatId : chats.subscribed(transaction, happened, dataset)) {
             Texts texts = messages.texts(transaction, chatId);
-            messages.put(
-                    transaction,
-                    "question:" + round.askedWith() + ":" + chatId,
-                    chatId,
-                    asked.map(open -> text(open, texts))
-                            .orElseGet(() -> Content.Text.of(texts.get("question.closed"))));
+            String key = "question:" + round.askedWith() + ":" + chatId;
+            Content.Text text =
+                    asked.map(open -> text(open, texts)).orElseGet(() -> Content.Text.of(texts.get("question.closed")));
+            if (isNews) {
+                messages.put(transaction, key, chatId, text);
+            } else {
+                messages.edit(transaction, key, chatId, text);
+            }
         }
     }
 
@@ -98,7 +118,7 @@ public final class OpenQuestions {
         return transaction
                 .query(
                         "select question_key, dataset from asking_file join landed_file using (file_key)"
-                                + " group by question_key, dataset order by min(asking_file.seq)",
+                                + " group by question_key, dataset order by min(listed_at), min(name), question_key",
                         row -> Map.entry(row.getString(1), row.getString(2)))
                 .stream()
                 .filter(open -> person.sees(open.getValue()))
@@ -110,7 +130,7 @@ public final class OpenQuestions {
     private static Optional<ShownQuestion> find(Transaction transaction, String key) {
         List<FileState> first = transaction.query(
                 "select body from asking_file join landed_file using (file_key)"
-                        + " where question_key = ? order by asking_file.seq limit ?",
+                        + " where question_key = ? order by listed_at, name limit ?",
                 FileStates::read,
                 key,
                 MAX_NAMES);
@@ -119,8 +139,8 @@ public final class OpenQuestions {
                 .orElse(0L);
         return first.stream()
                 .findFirst()
-                .flatMap(FileState::question)
-                .map(question -> new ShownQuestion(
-                        question, first.stream().map(FileState::file).toList(), count, true));
+                .filter(state -> state.question().isPresent())
+                .map(state -> new ShownQuestion(
+                        state, first.stream().map(FileState::file).toList(), count, true));
     }
 }

@@ -5,7 +5,6 @@ import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
-import io.landfall.contract.answer.Choices;
 import io.landfall.contract.answer.Preview;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.text.UntrustedText;
@@ -24,8 +23,8 @@ final class QuestionText {
     static Content.Text of(ShownQuestion asked, String dataset, Texts texts) {
         Question question = asked.question();
         HtmlText text = new HtmlText(texts)
-                .text("❓ ")
-                .bold(texts.get("questions.waiting", asked.count()))
+                .text(asked.isAmber() ? "⚠️ " : "❓ ")
+                .bold(asked.isAmber() ? texts.get("version.amber") : texts.get("questions.waiting", asked.count()))
                 .line()
                 .dataset(dataset)
                 .line();
@@ -39,15 +38,19 @@ final class QuestionText {
         for (int place = 0; place < question.choices().size(); place++) {
             Question.Choice choice = question.choices().get(place);
             String number = (place + 1) + ". ";
-            text.line().bold(number).note(choice.label()).line();
+            text.line().bold(number).note(choice.label());
+            if (asked.isDoubt() && place == 0) {
+                text.text(" · ").bold(texts.get("version.recommended"));
+            }
+            text.line();
             if (!choice.rows().isEmpty()) {
                 text.aligned(Preview.lines(question, choice, MAX_COLUMNS)).line();
             }
             Button once = new Button(
-                    UntrustedText.line(number + texts.said(choice.label()), MAX_LABEL_LENGTH),
+                    UntrustedText.line(number + texts.said(asked.answer(place)), MAX_LABEL_LENGTH),
                     action + asked.action(place, false));
             Button lasting = new Button(number + texts.get("question.lasting"), action + asked.action(place, true));
-            buttons.add(Choices.canLast(question, choice) ? List.of(once, lasting) : List.of(once));
+            buttons.add(asked.canLast(place) ? List.of(once, lasting) : List.of(once));
         }
         return new Content.Text(text.markup(), buttons, false);
     }

@@ -99,10 +99,7 @@ public final class WaitingFiles {
 
     private void change(Transaction transaction, FileState checked, Optional<WaitEnd> end) {
         if (files.find(transaction, checked.file().key()).equals(Optional.of(checked))) { // no event came meanwhile
-            notifier.show(
-                    transaction,
-                    checked.withWaitEnd(end),
-                    checked.waiting().orElseThrow().since());
+            notifier.keep(transaction, Optional.of(checked), checked.withWaitEnd(end));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.landfall.bot.file.page;
 
 import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Database;
@@ -23,7 +24,9 @@ import io.landfall.bot.web.Visitors;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.layout.FileRef;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,7 +37,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -42,9 +44,6 @@ import java.util.stream.Collectors;
 /** The list of files, and one file with what became of it. */
 public final class FilePages implements WebFeature {
     private static final int PAGE = 50;
-
-    /** States of a version that takes the place of all before it. */
-    private static final Set<String> FINAL = Set.of("stored", "partly", "unusual", "empty", "withdrawn");
 
     private final Database database;
     private final FileStates files;
@@ -77,6 +76,7 @@ public final class FilePages implements WebFeature {
     public void addTo(JavalinDefaultRoutingApi routes) {
         routes.get("/", this::list);
         routes.get("/files/{key}", this::one);
+        routes.get("/datasets/{dataset}/files/{id}", this::current);
         for (Verb verb : Verb.all(Verb.Trait.PAGE)) {
             if (verb.arguments().contains(Argument.FILE_ID) || verb.required().contains(Argument.NAME)) {
                 routes.post(
@@ -103,8 +103,19 @@ public final class FilePages implements WebFeature {
 
     private void answer(Context context) throws IOException, InterruptedException {
         String action = context.pathParam("action");
-        commands.answer(
-                context, AnswerButton.request(state(context), action).orElseThrow(() -> new NotFoundResponse(action)));
+        Optional<Request> request = AnswerButton.request(state(context), action);
+        if (request.isPresent()) {
+            commands.answer(context, request.get());
+        } else {
+            context.status(HttpStatus.CONFLICT).result(Pages.texts(context).get("version.outdated"));
+        }
+    }
+
+    private void current(Context context) {
+        FileState state = database.inTransaction(transaction -> files.current(transaction, context.pathParam("id")))
+                .filter(found -> found.file().dataset().equals(context.pathParam("dataset")))
+                .orElseThrow(NotFoundResponse::new);
+        context.redirect("/files/" + state.file().key());
     }
 
     private void list(Context context) {
@@ -179,8 +190,7 @@ public final class FilePages implements WebFeature {
                         .map(other -> FileView.of(other, datasets))
                         .toList();
         Optional<FileView> successor = generations.stream()
-                .filter(other -> other.file().generation() > file.generation()
-                        && (state.wentOn() || FINAL.contains(other.state())))
+                .filter(other -> other.file().generation() == state.next())
                 .findFirst();
         Pages.show(
                 context,
@@ -202,7 +212,7 @@ public final class FilePages implements WebFeature {
                                 datasets.senders(file.dataset()).names(),
                                 state.hasNoDataset() ? datasets.seenBy(Visitors.of(context)) : List.of()),
                         "unusual",
-                        state.isUnusual()
+                        state.needsConfirmation()
                                 ? database.inTransaction(transaction -> Attention.unusual(transaction, file.dataset()))
                                 : 0L,
                         "successor",
@@ -212,12 +222,15 @@ public final class FilePages implements WebFeature {
                         "generations",
                         generations,
                         "reports",
-                        database.inTransaction(
-                                transaction -> reports.standings(transaction, reports.of(transaction, file)))));
+                        database.inTransaction(transaction -> reports.standings(
+                                transaction,
+                                reports.of(
+                                        transaction,
+                                        FileView.of(state, datasets).stored())))));
     }
 
     private String remark(FileState state, Texts texts) {
-        return state.withdrawn().isPresent() && !state.isReplaced()
+        return state.is(FileStatus.WITHDRAWN)
                 ? FileText.erasure(eraseAfter, texts)
                 : state.waitEnd().map(end -> texts.get(end.textKey())).orElse("");
     }

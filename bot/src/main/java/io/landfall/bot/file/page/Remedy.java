@@ -1,16 +1,15 @@
 package io.landfall.bot.file.page;
 
 import io.landfall.bot.file.FileView;
+import io.landfall.bot.file.Verdict;
 import io.landfall.bot.file.chat.FileCommandButton;
 import io.landfall.bot.text.Texts;
-import io.landfall.contract.answer.Replacing;
-import io.landfall.contract.layout.Layout;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.message.Message;
 import java.util.List;
 
 /** An action that ends the need for attention of a file. */
 public enum Remedy {
-    COMPARE(Way.LINK, "/files/{key}", true),
     ANSWER(Way.LINK, "/files/{key}", true),
     CORRECT_ROWS(Way.LINK, "/rejects/{dataset}/{id}", true),
     REVIEW_PROPOSAL(Way.LINK, "/datasets/{dataset}", true),
@@ -18,6 +17,7 @@ public enum Remedy {
     OTHER_PROPOSALS(Way.LINK, "/datasets", false),
     EDIT_CONTRACT(Way.LINK, "/datasets/{dataset}/edit", false),
     FREE_SPACE(Way.LINK, "/?show=stored&dataset={dataset}", false),
+    REINSTATE(Way.COMMAND, "/datasets/{dataset}/versions/{other}/reinstate", false),
     INCLUDE(Way.COMMAND, "/files/{key}/include", true),
     CONFIRM(Way.COMMAND, "/files/{key}/confirm", true),
     REPROCESS(Way.COMMAND, "/files/{key}/reprocess", true),
@@ -44,31 +44,49 @@ public enum Remedy {
 
     /** Those of a file, the likeliest first. */
     public static List<Remedy> of(FileView file) {
-        if (file.state().equals("unusual")
-                && file.unusual().stream()
-                        .anyMatch(reason -> Replacing.resembled(reason).isPresent())) {
-            return List.of(COMPARE);
-        }
-        boolean hasRejects = file.rows().quarantined() > 0;
-        List<Remedy> all = switch (file.state()) {
-            case "asking" -> List.of(ANSWER);
-            case "proposed" -> List.of(REVIEW_PROPOSAL);
-            case "waiting" -> ofWaiting(file.message());
-            case "partly" -> List.of(CORRECT_ROWS);
-            case "unusual" -> hasRejects ? List.of(CONFIRM, CORRECT_ROWS, WITHDRAW) : List.of(CONFIRM, WITHDRAW);
-            case "empty" ->
-                hasRejects ? List.of(CORRECT_ROWS, EDIT_CONTRACT, WITHDRAW) : List.of(SEND_INSTEAD, WITHDRAW);
-            case "failed" ->
-                file.hasTooManyRejects()
-                        ? List.of(CORRECT_ROWS, SEND_INSTEAD, EDIT_CONTRACT)
-                        : file.file().dataset().equals(Layout.NO_DATASET)
-                                ? List.of(SEND_INSTEAD)
-                                : List.of(SEND_INSTEAD, EDIT_CONTRACT, REPROCESS);
-            default -> List.of();
-        };
+        List<Remedy> all = file.known()
+                .status()
+                .map(status -> of(file, status))
+                .or(() -> file.known()
+                        .waitsFor()
+                        .map(reason -> file.known().waitsForProposal() ? List.of(REVIEW_PROPOSAL) : ofWaiting(reason)))
+                .orElse(List.of());
         return all.stream()
                 .filter(remedy -> remedy.way != Way.UPLOAD || !file.file().wasCollected())
                 .toList();
+    }
+
+    private static List<Remedy> of(FileView file, FileStatus status) {
+        boolean hasRejects = file.rows().quarantined() > 0;
+        return switch (status) {
+            case WAITS -> List.of(ANSWER);
+            case AMBER ->
+                file.known().doubt().isPresent()
+                        ? List.of(ANSWER)
+                        : hasRejects ? List.of(CONFIRM, CORRECT_ROWS, WITHDRAW) : List.of(CONFIRM, WITHDRAW);
+            case COUNTS -> ofCounting(file, hasRejects);
+            case FAILED ->
+                file.hasTooManyRejects()
+                        ? List.of(CORRECT_ROWS, SEND_INSTEAD, EDIT_CONTRACT)
+                        : file.known().hasNoDataset()
+                                ? List.of(SEND_INSTEAD)
+                                : List.of(SEND_INSTEAD, EDIT_CONTRACT, REPROCESS);
+            case COPY_OF_WITHDRAWN ->
+                file.other().filter(other -> !other.erased()).isPresent()
+                        ? List.of(REINSTATE, WITHDRAW)
+                        : List.of(WITHDRAW);
+            case COPY, RENAMED, REPLACED, LEFT_OUT, WITHDRAWN, EXPIRED, CORRECTION -> List.of();
+        };
+    }
+
+    private static List<Remedy> ofCounting(FileView file, boolean hasRejects) {
+        if (!file.known().gaps().isEmpty()) {
+            return List.of(SEND_INSTEAD, EDIT_CONTRACT, WITHDRAW);
+        }
+        if (file.rows().stored() == 0) {
+            return hasRejects ? List.of(CORRECT_ROWS, EDIT_CONTRACT, WITHDRAW) : List.of(SEND_INSTEAD, WITHDRAW);
+        }
+        return hasRejects ? List.of(CORRECT_ROWS) : List.of();
     }
 
     private static List<Remedy> ofWaiting(Message reason) {
@@ -98,6 +116,7 @@ public enum Remedy {
     public String address(FileView file) {
         return address.replace("{key}", file.file().key())
                 .replace("{dataset}", file.file().dataset())
+                .replace("{other}", file.other().map(Verdict.Other::version).orElse(""))
                 .replace("{id}", file.file().fileId());
     }
 
