@@ -76,7 +76,7 @@
   @endif
   @if(!file.rejects().isEmpty())
     <h2>${texts.get("why-rejected")}</h2>
-    @if(file.counts() || file.hasTooManyRejects())
+    @if(generations.stream().filter(FileView::counts).limit(1).anyMatch(newest -> newest.file().equals(file.file())) || file.hasTooManyRejects())
       <p><a class="button" href="/rejects/${file.file().dataset()}/${file.file().fileId()}">${texts.get("rejects.correct")}</a></p>
     @endif
     <table>

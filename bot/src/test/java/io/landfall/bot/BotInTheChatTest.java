@@ -117,7 +117,7 @@ class BotInTheChatTest {
     @Test
     void countsAKnownContentAsSkippedAndNotAsNotTaken() throws Exception {
         bot.take(TestEvents.arrived(FILE), TestEvents.failed(FILE, "duplicate", "known since yesterday"));
-        await(message -> text(message).contains("Skipped: known since yesterday"));
+        await(message -> text(message).matches("(?s).*Skipped: [^\\n]*known since yesterday.*"));
         chat.sendAsUser(ChatServer.YOU, "/files");
 
         assertThat(text(await(message -> text(message).startsWith("Files")))).contains("skipped, its content is");

@@ -3,6 +3,10 @@ package io.landfall.bot;
 import io.landfall.bot.file.FileState;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RangeResult;
@@ -10,6 +14,7 @@ import io.landfall.contract.ledger.RawCopy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,10 +42,29 @@ final class TestJob {
                 .flatMap(file ->
                         note(open.computeIfAbsent(file.key(), any -> LedgerEntry.of(UnitRef.of(file), file)), event))
                 .map(last -> last.time(LedgerEntry.SEALED, event.time()).build());
-        entry.filter(made -> hdfs.read(made.path()).isEmpty())
-                .ifPresent(made -> history(made.file().dataset()).seal(made));
+        entry.filter(made -> hdfs.read(made.path()).isEmpty()).ifPresent(this::seal);
         bot.takeEvents().take(event);
         entry.ifPresent(made -> follow(made.file().dataset()));
+    }
+
+    private void seal(LedgerEntry entry) {
+        TestHistory history = history(entry.file().dataset());
+        if (entry.status() == LedgerEntry.Status.DUPLICATE
+                && history.state.versionsWith(entry.sha256()).isEmpty()) {
+            LedgerEntry first = TestHistory.entry(TestEvents.file("original"), "", 0, Instant.EPOCH)
+                    .content(Optional.empty(), entry.sha256())
+                    .build();
+            Version original = Version.of(first, Version.Facts.ofSender(""));
+            history.write(first);
+            history.commit(
+                    Change.Kind.ARRIVAL,
+                    Instant.EPOCH,
+                    List.of(original.with(original.decision().to(Decision.Status.ACCEPTED, ""))),
+                    List.of(),
+                    List.of(),
+                    Effect.NONE);
+        }
+        history.seal(entry);
     }
 
     /** Has the bot read what is new in a history. */

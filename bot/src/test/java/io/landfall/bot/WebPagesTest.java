@@ -3,6 +3,7 @@ package io.landfall.bot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.web.WebServer;
+import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.history.Change;
@@ -12,9 +13,13 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.layout.Layout;
-import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Fields;
+import io.landfall.contract.reading.Lines;
+import io.landfall.contract.reading.Syntax;
+import io.landfall.contract.reading.Table;
+import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.store.ContractSet;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -140,21 +145,21 @@ class WebPagesTest {
         assertThat(get("/files/" + file.key()).body()).contains("/answer/0-file", "Answer for all 2 files", "Withdraw");
 
         FileRef next = new FileRef(file.dataset(), file.fileId(), 2, file.name());
-        FileReading reading =
-                new FileReading(List.of(Message.of("layout.header").with("line", 4)), true);
-        bot.take(List.of(
-                StageEvent.ofFile(
-                        next,
-                        TestEvents.BEGIN,
-                        new EventData.FileValidated(
-                                next,
-                                TestEvents.ROWS,
-                                Map.of(),
-                                List.of(),
-                                List.of(),
-                                List.of(),
-                                Optional.of(reading))),
-                TestEvents.sealed(next)));
+        Table table = new Table(
+                0,
+                Syntax.ofRecords(""),
+                new Lines(4, 1, 5, "", List.of()),
+                Fields.of(new int[] {0}),
+                Map.of(),
+                Optional.empty(),
+                false);
+        bot.job
+                .history(file.dataset())
+                .seal(TestHistory.entry(next, "", 3, TestEvents.BEGIN)
+                        .layout(Optional.of(new TableLayout(
+                                FileFormat.CSV, "UTF-8", List.of(table), Map.of("date-order:day@1f", "DMY"))))
+                        .build());
+        bot.job.follow(file.dataset());
 
         assertThat(get("/files/" + file.key()).body())
                 .contains("Version 2 has taken its place")

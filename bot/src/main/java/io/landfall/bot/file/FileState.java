@@ -151,7 +151,7 @@ public record FileState(
         known.putIfAbsent(event.type(), event.time());
         return new FileState(
                 file,
-                known,
+                verdict.isPresent() ? times : known,
                 waiting,
                 wentOnAs,
                 first(arrived, data, EventData.FileArrived.class),

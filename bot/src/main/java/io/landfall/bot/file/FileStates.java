@@ -121,7 +121,7 @@ public final class FileStates {
     }
 
     private static String of(List<String> datasets) {
-        return " where stage not in ('WAIT_ENDED', 'WENT_ON')" + among(datasets);
+        return " where stage <> 'WAIT_ENDED' and (stage <> 'WENT_ON' or finished_at is null)" + among(datasets);
     }
 
     private static String among(List<String> datasets) {

@@ -68,9 +68,7 @@ public final class LinkActions implements WebFeature {
 
     private static Optional<Request> ofRejects(Visit visit, OwnFile own, Verb verb) {
         FileRef file = own.view().file();
-        return Optional.of(visit.request(verb, file)
-                        .with(Argument.GENERATION, (long) own.view().stored().generation()))
-                .filter(any -> LinkView.hasRejects(own.view()));
+        return Optional.of(visit.request(verb, file)).filter(any -> LinkView.hasRejects(own.view()));
     }
 
     /** For this file only, and never from now on. */

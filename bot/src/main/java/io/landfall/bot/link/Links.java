@@ -30,7 +30,7 @@ public final class Links implements OwnCommands.Handler {
     @Override
     public Result execute(Transaction transaction, Request request) {
         String dataset = request.get(Argument.DATASET);
-        String sender = request.get(Argument.SENT_BY);
+        String sender = datasets.senders(dataset).nameOf(request.get(Argument.SENT_BY));
         if (request.verb() == Verb.UNLINK) {
             return remove(transaction, dataset, sender)
                     ? Result.done(Message.of("link.revoked").with("sender", sender))

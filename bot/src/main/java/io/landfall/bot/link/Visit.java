@@ -34,6 +34,10 @@ record Visit(Context context, SecretCode code, DatasetContract contract, Sender 
 
     /** Begins a command about a file. */
     Request request(Verb verb, FileRef file) {
-        return verb.with(Argument.DATASET, dataset()).with(Argument.FILE_ID, file.fileId());
+        Request request = verb.with(Argument.DATASET, dataset()).with(Argument.FILE_ID, file.fileId());
+        // Another version of that name may be another sender's.
+        return verb.arguments().contains(Argument.GENERATION)
+                ? request.with(Argument.GENERATION, (long) file.generation())
+                : request;
     }
 }

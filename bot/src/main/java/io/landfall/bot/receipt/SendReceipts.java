@@ -256,6 +256,7 @@ public final class SendReceipts implements EventReaction {
         Request request = new Request(Verb.REJECTS, Map.of())
                 .with(Argument.DATASET, file.dataset())
                 .with(Argument.FILE_ID, file.fileId())
+                .with(Argument.GENERATION, (long) file.generation())
                 .with(Argument.WORKBOOK, true)
                 .with(Argument.LANGUAGE, texts.language());
         events.publishCommand(

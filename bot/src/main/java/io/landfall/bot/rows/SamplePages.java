@@ -54,7 +54,10 @@ public final class SamplePages implements WebFeature {
         if (sample.isEmpty()) {
             message = commands.read(
                             context,
-                            Verb.SAMPLE.with(Argument.DATASET, file.dataset()).with(Argument.FILE_ID, file.fileId()))
+                            Verb.SAMPLE
+                                    .with(Argument.DATASET, file.dataset())
+                                    .with(Argument.FILE_ID, file.fileId())
+                                    .with(Argument.GENERATION, (long) file.generation()))
                     .map(CommandResult::coded)
                     .map(Pages.texts(context)::said)
                     .orElse("");

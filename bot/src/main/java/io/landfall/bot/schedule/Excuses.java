@@ -45,7 +45,9 @@ public final class Excuses implements OwnCommands.Handler {
         if (contract.isEmpty()) {
             return refused(Message.of("sender.no-dataset").with("dataset", dataset));
         }
-        String sender = request.find(Argument.SENT_BY).orElse(ALL);
+        String sender = request.find(Argument.SENT_BY)
+                .map(contract.get().senders()::nameOf)
+                .orElse(ALL);
         if (!sender.equals(ALL) && contract.get().senders().named(sender).isEmpty()) {
             return refused(contract.get().senders().unknown(sender));
         }

@@ -10,8 +10,10 @@ import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.sender.Sender;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 
 /** Has the stored files of a dataset attributed when its contract names other senders. */
 final class NewSenders {
@@ -28,6 +30,25 @@ final class NewSenders {
     NewSenders(OutgoingEvents events, Moments moments) {
         this.events = events;
         this.moments = moments;
+    }
+
+    /** Gives the excuses and reminders of renamed senders their new names. */
+    static void followRenames(Transaction transaction, DatasetContract contract) {
+        for (Sender sender : contract.senders().all()) {
+            String[] former = sender.allNames().stream()
+                    .filter(name -> !name.equals(sender.name()))
+                    .toArray(String[]::new);
+            if (former.length > 0) {
+                Map.of("excuse", "period", "reminder", "period, overdue, sent_at")
+                        .forEach((table, columns) -> transaction.update(
+                                "with moved as (delete from " + table
+                                        + " where dataset = ? and sender = any(?) returning *) insert into " + table
+                                        + " select dataset, ?, " + columns + " from moved on conflict do nothing",
+                                contract.dataset(),
+                                former,
+                                sender.name()));
+            }
+        }
     }
 
     /** Waits while files are processed, since those can't get another generation. */

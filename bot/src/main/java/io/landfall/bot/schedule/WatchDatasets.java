@@ -76,6 +76,7 @@ public final class WatchDatasets {
                     reports.scheduled(transaction, contract, now);
                     senders.look(transaction, contract, now);
                     Contacts.forgetOthers(transaction, contract);
+                    NewSenders.followRenames(transaction, contract);
                     missing.look(transaction, contract, now);
                     reports.changed(transaction, contract, now);
                     excuses.update(transaction, contract.dataset());

@@ -131,12 +131,12 @@ public final class SenderInbox {
         checkRate(dataset, sender);
         for (int number = 2; sameName != SameName.REPLACE && isTaken(dataset, file); number++) {
             if (sameName == SameName.REFUSE) {
-                checkOwn(dataset, sender, file);
+                checkOwn(contract, sender, file);
                 throw new RefusedUploadException(Reason.SAME_NAME, name);
             }
             file = named(contract, folder, ENDING.matcher(name).replaceFirst(" (" + number + ")$0"));
         }
-        checkOwn(dataset, sender, file);
+        checkOwn(contract, sender, file);
         return file;
     }
 
@@ -191,15 +191,15 @@ public final class SenderInbox {
     }
 
     /** The owner may have given a file in this folder to another sender. Neither it nor its companions may change. */
-    private void checkOwn(String dataset, String sender, Stored file) throws RefusedUploadException {
+    private void checkOwn(DatasetContract contract, String sender, Stored file) throws RefusedUploadException {
         String[] names = file.path().split("/", 2);
         String path = Sender.comparable(file.path());
         List<String> foreign = database.inTurn(transaction -> transaction.query(
-                "select name from (select distinct on (file_id) name, sender from landed_file where dataset = ? and split_part(name, '/', 1) = ? and sender is not null order by file_id, stage = 'SEALED' desc, seq desc) known where sender <> ?",
+                "select name from (select distinct on (file_id) name, sender from landed_file where dataset = ? and split_part(name, '/', 1) = ? and sender is not null order by file_id, stage = 'SEALED' desc, seq desc) known where sender <> all(?)",
                 row -> Sender.comparable(row.getString(1)),
-                dataset,
+                contract.dataset(),
                 names[0],
-                sender));
+                contract.senders().named(sender).orElseThrow().allNames().toArray(String[]::new)));
         if (foreign.stream()
                 .anyMatch(other ->
                         file.isData() ? path.equals(other) : path.startsWith(CompanionNames.dataStem(other)))) {

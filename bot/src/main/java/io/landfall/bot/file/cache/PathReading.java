@@ -69,7 +69,7 @@ final class PathReading {
         Optional<Version.Stored> stored =
                 verdict.version().map(kept -> kept.version().stored());
         Optional<Map.Entry<Integer, Verdict.Entry>> withdrawal =
-                generations.tailMap(generation, true).entrySet().stream()
+                generations.tailMap(generation, true).descendingMap().entrySet().stream()
                         .filter(later -> verdict.status() == FileStatus.WITHDRAWN
                                 && later.getValue().outcome() == Place.Outcome.WITHDRAWN)
                         .findFirst();

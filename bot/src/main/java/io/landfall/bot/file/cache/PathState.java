@@ -91,18 +91,18 @@ record PathState(Place place, FileStatus status, Optional<Other> held, List<Kept
                 .orElse(place.file().generation());
         NavigableMap<Integer, Verdict> verdicts = new TreeMap<>();
         int next = current;
-        boolean isWithdrawn = false;
+        boolean hasLaterEnd = false;
         for (Map.Entry<Integer, Entry> each : entries.descendingMap().entrySet()) {
             Entry entry = each.getValue();
             Kept kept = shown.get(each.getKey());
-            isWithdrawn |= entry.outcome() == Place.Outcome.WITHDRAWN;
+            hasLaterEnd |= entry.outcome() == Place.Outcome.WITHDRAWN;
             Verdict verdict;
             if (kept != null) {
                 verdict = ofVersion(kept, entry, each.getKey() == current ? Role.CURRENT : Role.EARLIER, entries);
             } else if (each.getKey() == current) {
                 verdict = ofPlace(entry);
             } else {
-                verdict = ofPast(entry, next, isWithdrawn);
+                verdict = ofPast(entry, next, isWithdrawn(entry, hasLaterEnd));
             }
             verdicts.put(each.getKey(), verdict);
             next = verdict.role() == Role.RECORD ? next : each.getKey();
@@ -147,6 +147,15 @@ record PathState(Place place, FileStatus status, Optional<Other> held, List<Kept
         return new Verdict(status, Role.CURRENT, entry, Optional.empty(), held.filter(any -> namesOther), 0, false);
     }
 
+    /** The ledger ends a file in the same way for an undo, so the version of these bytes decides if there is one. */
+    private boolean isWithdrawn(Entry entry, boolean hasLaterEnd) {
+        return versions.stream()
+                .filter(kept -> kept.version().stored().sha256().equals(entry.sha256()))
+                .findFirst()
+                .map(kept -> kept.status() == FileStatus.WITHDRAWN)
+                .orElse(hasLaterEnd);
+    }
+
     /** The state knows nothing of a generation that is neither the newest one nor has a version's rows. */
     private Verdict ofPast(Entry entry, int next, boolean isWithdrawn) {
         Optional<Other> renamed = Optional.ofNullable(moved.get(entry.sha256()));
@@ -155,10 +164,9 @@ record PathState(Place place, FileStatus status, Optional<Other> held, List<Kept
                 || entry.status() == LedgerEntry.Status.WITHDRAWN
                 || (entry.status() == LedgerEntry.Status.FAILED && entry.unit().equals(place.unit()));
         FileStatus past = switch (entry.outcome()) {
-            case READ, ASKS -> renamed.isPresent() ? FileStatus.RENAMED : FileStatus.REPLACED;
+            case READ, ASKS, WITHDRAWN -> renamed.isPresent() ? FileStatus.RENAMED : FileStatus.REPLACED;
             case FAILED -> FileStatus.FAILED;
             case CORRECTION -> FileStatus.CORRECTION;
-            case WITHDRAWN -> FileStatus.WITHDRAWN;
         };
         return past == FileStatus.RENAMED && !isRecord
                 ? new Verdict(past, Role.EARLIER, entry, Optional.empty(), renamed, 0, false)

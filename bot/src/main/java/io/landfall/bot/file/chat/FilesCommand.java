@@ -95,6 +95,8 @@ public final class FilesCommand implements BotCommand, ButtonAction {
             text.say("files.duplicate");
         } else if (state.is(FileStatus.CORRECTION)) {
             text.say("files.corrected");
+        } else if (state.next() > 0) {
+            text.say("files.went-on", state.next());
         } else if (state.over()) {
             text.say("state." + FileView.word(state));
         } else if (state.waitsFor().isPresent()) {

@@ -23,6 +23,7 @@ public enum Remedy {
     REPROCESS(Way.COMMAND, "/files/{key}/reprocess", true),
     WITHDRAW(Way.COMMAND, "/files/{key}/withdraw", true),
     SEND_INSTEAD(Way.UPLOAD, "/files/{key}/instead", false),
+    SEND_RENAMED(Way.UPLOAD, "/files/{key}/beside", false),
     SEND_BESIDE(Way.UPLOAD, "/files/{key}/beside", false);
 
     private final Way way;
@@ -65,18 +66,23 @@ public enum Remedy {
                         ? List.of(ANSWER)
                         : hasRejects ? List.of(CONFIRM, CORRECT_ROWS, WITHDRAW) : List.of(CONFIRM, WITHDRAW);
             case COUNTS -> ofCounting(file, hasRejects);
-            case FAILED ->
-                file.hasTooManyRejects()
-                        ? List.of(CORRECT_ROWS, SEND_INSTEAD, EDIT_CONTRACT)
-                        : file.known().hasNoDataset()
-                                ? List.of(SEND_INSTEAD)
-                                : List.of(SEND_INSTEAD, EDIT_CONTRACT, REPROCESS);
+            case FAILED -> ofFailed(file);
             case COPY_OF_WITHDRAWN ->
                 file.other().filter(other -> !other.erased()).isPresent()
                         ? List.of(REINSTATE, WITHDRAW)
                         : List.of(WITHDRAW);
             case COPY, RENAMED, REPLACED, LEFT_OUT, WITHDRAWN, EXPIRED, CORRECTION -> List.of();
         };
+    }
+
+    private static List<Remedy> ofFailed(FileView file) {
+        if (file.hasTooManyRejects()) {
+            return List.of(CORRECT_ROWS, SEND_INSTEAD, EDIT_CONTRACT);
+        }
+        if (file.known().failed().filter(end -> end.reason().equals("no-date")).isPresent()) {
+            return List.of(SEND_RENAMED, SEND_INSTEAD, EDIT_CONTRACT);
+        }
+        return file.known().hasNoDataset() ? List.of(SEND_INSTEAD) : List.of(SEND_INSTEAD, EDIT_CONTRACT, REPROCESS);
     }
 
     private static List<Remedy> ofCounting(FileView file, boolean hasRejects) {
