@@ -110,6 +110,22 @@ final class Admission {
         return new Case(id, pending.fork(), found);
     }
 
+    /** Of a version that counts again and a newer one that repeats it, the newer is doubted. Returns the ids of those. */
+    List<String> doubtNewer(Pending pending, Version version) throws IOException {
+        List<String> newer = new ArrayList<>();
+        for (Finding finding : repetitions.find(pending, version, other -> false)) {
+            Version other = finding.other();
+            if (other.modified().isAfter(version.modified()) && !isAbout(version, other)) {
+                Doubts.note(
+                        pending,
+                        other.id(),
+                        List.of(Finding.of(Topic.REPEATS, version, finding.rows(), finding.weight(), Answer.UPDATE)));
+                newer.add(other.id());
+            }
+        }
+        return newer;
+    }
+
     private static boolean isAbout(Version version, Version other) {
         return version.decision()
                 .doubt()

@@ -211,6 +211,9 @@ public final class Decide {
                     .filter(old -> !old.stored().equals(version.stored())
                             || !pending.counting(id).minus(before.counting(id)).isEmpty())
                     .isPresent();
+            if (gains && pending.counts(version) && before.get(id).stored().equals(version.stored())) {
+                due.addAll(admission.doubtNewer(pending, version));
+            }
             if (gains || version.decision().doubt().isPresent()) {
                 due.add(id);
             }

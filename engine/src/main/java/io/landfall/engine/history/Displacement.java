@@ -165,7 +165,11 @@ final class Displacement {
             return updates ? rows.within(earlier, span) : afterFirstDay(later, earlier);
         }
         if (earlier.facts().span().filter(span::covers).isPresent()) {
-            return updates ? RowSet.NONE : RowSet.ALL;
+            boolean isPartial = updates
+                    && Succession.isClearlyFewer(
+                            rows.within(later, earlier.facts().span().get()).size(),
+                            earlier.stored().rows());
+            return isPartial ? RowSet.NONE : RowSet.ALL;
         }
         return updates ? rows.within(earlier, span) : RowSet.NONE;
     }

@@ -2,7 +2,6 @@ package io.landfall.engine.history;
 
 import io.landfall.contract.current.FileOrder;
 import io.landfall.contract.dataset.ArrivalRules;
-import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PublishRules;
 import io.landfall.contract.dataset.ReadingRules;
@@ -10,12 +9,12 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.series.SeriesRules.KeyScope;
 import io.landfall.contract.internal.series.SeriesRules.Kind;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.sender.Senders;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -33,15 +32,7 @@ public final class Rules {
         this.key = sameKey()
                 .map(PublishRules.SameKey::columns)
                 .orElse(keys.isEmpty() ? List.of() : keys.get(keys.size() - 1));
-        this.zone = contract.overview()
-                .time()
-                .map(contract::indexOf)
-                .filter(place -> place >= 0)
-                .map(place ->
-                        contract.columns().get(place).type() instanceof ColumnType.Timestamp time ? time.zone() : "")
-                .filter(name -> !name.isEmpty())
-                .map(ZoneId::of)
-                .orElse(ZoneOffset.UTC);
+        this.zone = TotalRules.of(contract).zone();
         this.order = (hasSeries()
                         ? Comparator.comparing((Version version) -> version.date(zone))
                                 .thenComparing(Version::modified)

@@ -1,0 +1,297 @@
+package io.landfall.engine.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.engine.history.HistoryModel.Content;
+import io.landfall.engine.history.HistoryModel.Kind;
+import io.landfall.engine.history.HistoryModel.Row;
+import io.landfall.engine.history.rows.StoredTables;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Two senders who do random things in their folders, and an owner who answers as they meant it, at once or late. */
+final class RandomHistory {
+    private static final int STEPS = 14;
+    private static final int ROWS = 12;
+    private static final int YEAR = 40;
+
+    final List<String> story = new ArrayList<>();
+
+    private final Random random;
+    private final Kind kind;
+    private final boolean hasKey;
+    private final boolean hasOneName;
+    private final PlayedDataset dataset;
+    private final Map<Integer, Content> documents = new TreeMap<>();
+    private final Map<Integer, Content> backups = new HashMap<>();
+    private final Map<Integer, String> homes = new HashMap<>();
+    private final Map<String, Content> folder = new TreeMap<>();
+    private final Set<Integer> overlapped = new HashSet<>();
+    private int clock;
+    private int today = ROWS;
+
+    RandomHistory(StoredTables tables, int seed) {
+        random = new Random(seed * 0x9e3779b97f4a7c15L);
+        kind = Kind.values()[seed % Kind.values().length];
+        hasKey = kind.name().endsWith("KEY") || random.nextBoolean();
+        hasOneName = random.nextInt(4) == 0;
+        dataset = new PlayedDataset(tables, "history-" + seed, kind, hasKey);
+        story.add(kind + (hasKey ? " with a key" : " without a key"));
+    }
+
+    void play() throws Exception {
+        for (int step = 0; step < STEPS; step++) {
+            List<String> names = List.copyOf(folder.keySet());
+            if (names.isEmpty()) {
+                send(newName("North"), fresh("North", tomorrow()));
+            } else {
+                String name = names.get(random.nextInt(names.size()));
+                act(name, Objects.requireNonNull(folder.get(name)));
+            }
+            if (dataset.state.doubted().isEmpty() || random.nextBoolean()) {
+                settle();
+            }
+        }
+        settle();
+    }
+
+    private void act(String name, Content content) throws Exception {
+        String sender = random.nextInt(4) == 0 ? "South" : "North";
+        switch (random.nextInt(documents.containsKey(content.document()) ? 16 : 8)) {
+            case 0, 1, 2 -> send(hasOneName ? sender + "/export.csv" : newName(sender), fresh(sender, tomorrow()));
+            case 3 -> send(name, fresh(content.sender(), tomorrow()));
+            case 4 -> put("touch", name, content);
+            case 5 -> delete(name);
+            case 6 -> rename(name, content);
+            case 7 -> {
+                story.add("retype the key, or rename a sender");
+                dataset.changeContract(
+                        random.nextBoolean() ? "string" : "integer", random.nextBoolean() ? "Nord" : "North");
+            }
+            case 8, 9 -> edit(name, content, changed(content, content.document(), ++clock, clock));
+            case 10 -> revert(name, content);
+            case 11 -> overlap(content);
+            case 12 -> resend(name, content);
+            case 13 -> correct(name, content);
+            case 14 -> withdraw(name);
+            default -> doAndUndo(name, content);
+        }
+    }
+
+    private int tomorrow() {
+        today += kind.hasMonths() ? 30 : 1 + random.nextInt(ROWS + 2);
+        return today;
+    }
+
+    private String newName(String sender) {
+        return sender + "/" + ++clock + ".csv";
+    }
+
+    /** An export revises some rows, and a complete one may have lost one. */
+    private Content fresh(String sender, int last) {
+        int first = kind == Kind.CUMULATIVE ? last / YEAR * YEAR : last - ROWS + 1;
+        int gap = kind == Kind.COMPLETE && random.nextBoolean() ? first + 1 + random.nextInt(ROWS - 2) : -1;
+        List<Row> rows = new ArrayList<>();
+        for (int day = first; day <= last; day++) {
+            int id = (sender.equals("North") ? 10_000 : 20_000) + (kind == Kind.SNAPSHOTS ? day - first : day);
+            if (day != gap) {
+                rows.add(new Row(
+                        id, kind == Kind.SNAPSHOTS ? last : day, random.nextInt(5) == 0 ? random.nextInt(1_000) : id));
+            }
+        }
+        clock++;
+        return new Content(clock, clock, clock, sender, rows);
+    }
+
+    private Content changed(Content content, int document, int bytes, int modified) {
+        List<Row> rows = new ArrayList<>(content.rows());
+        Row row = rows.get(rows.size() / 2);
+        rows.set(rows.size() / 2, new Row(row.id(), row.day(), row.amount() + 1 + random.nextInt(1_000)));
+        return new Content(document, bytes, modified, content.sender(), rows);
+    }
+
+    private void put(String what, String name, Content content) throws Exception {
+        story.add(what + " " + name + ": document " + content.document() + ", days " + content.first() + " to "
+                + content.last());
+        folder.put(name, content);
+        dataset.put(name, content, what.equals("touch") ? ++clock : content.modified());
+    }
+
+    private void send(String name, Content content) throws Exception {
+        boolean isClean = !homes.containsValue(name)
+                && !overlapped.contains(content.document())
+                && (kind.hasMonths() || kind == Kind.SNAPSHOTS);
+        if (kind == Kind.CUMULATIVE) {
+            documents
+                    .values()
+                    .removeIf(old -> name.equals(homes.get(old.document())) && old.first() == content.first());
+        }
+        documents.put(content.document(), content);
+        homes.put(content.document(), name);
+        put("send", name, content);
+        if (isClean) {
+            assertThat(dataset.state.doubted())
+                    .as("a clean file asks nothing")
+                    .noneMatch(version -> version.name().equals(name));
+        }
+    }
+
+    private void edit(String name, Content before, Content after) throws Exception {
+        backups.put(before.document(), before);
+        documents.put(after.document(), after);
+        put("edit", name, after);
+    }
+
+    /** Without a series, a file has the time with which it was put back. */
+    private void revert(String name, Content content) throws Exception {
+        Content old = backups.getOrDefault(content.document(), content);
+        if (old.bytes() != content.bytes()) {
+            edit(
+                    name,
+                    content,
+                    new Content(
+                            old.document(),
+                            old.bytes(),
+                            kind.hasSeries() ? old.modified() : ++clock,
+                            old.sender(),
+                            old.rows()));
+        }
+    }
+
+    private void delete(String name) throws Exception {
+        story.add("delete " + name);
+        folder.remove(name);
+        dataset.commit(Change.Kind.FOLDER, new Step.Presence(dataset.path(name), true));
+    }
+
+    /** A scan may see the old name go before the new one comes, or afterwards, or with other rows already. */
+    private void rename(String name, Content content) throws Exception {
+        String next = newName(content.sender());
+        int order = random.nextInt(kind.hasMonths() ? 4 : 3);
+        if (order == 0) {
+            delete(name);
+        }
+        put("copy", next, content);
+        homes.put(content.document(), order == 2 ? name : next);
+        if (order == 3) {
+            send(name, fresh(content.sender(), tomorrow()));
+        } else if (order > 0) {
+            delete(order == 1 ? name : next);
+        }
+    }
+
+    /** The next month repeats two rows, or an older export comes late. */
+    private void overlap(Content source) throws Exception {
+        if (!kind.hasMonths()) {
+            send(newName(source.sender()), fresh(source.sender(), Math.max(ROWS, today - random.nextInt(ROWS))));
+            return;
+        }
+        settle();
+        Content own = fresh(source.sender(), tomorrow());
+        List<Row> rows = new ArrayList<>(own.rows());
+        source.rows()
+                .subList(0, 2)
+                .forEach(row -> rows.add(new Row(row.id(), row.day(), hasKey ? clock : row.amount())));
+        overlapped.addAll(List.of(source.document(), own.document()));
+        send(newName(own.sender()), new Content(own.document(), own.bytes(), own.modified(), own.sender(), rows));
+    }
+
+    /** A corrected copy under another name. */
+    private void resend(String name, Content content) throws Exception {
+        if (!kind.hasMonths()) {
+            send(newName(content.sender()), changed(content, ++clock, clock, clock));
+        } else if (!overlapped.contains(content.document())) {
+            settle();
+            String next = newName(content.sender());
+            edit(next, content, changed(content, content.document(), ++clock, clock));
+            homes.put(content.document(), next);
+            backups.remove(content.document());
+            folder.remove(name);
+            settle();
+        }
+    }
+
+    private void correct(String name, Content content) throws Exception {
+        settle();
+        story.add("correct " + name);
+        Content corrected = changed(content, content.document(), content.bytes(), content.modified());
+        documents.put(content.document(), corrected);
+        folder.put(name, corrected);
+        dataset.correct(name, corrected);
+    }
+
+    private void withdraw(String name) throws Exception {
+        story.add("withdraw " + name);
+        documents.keySet().removeIf(document -> name.equals(homes.get(document)));
+        dataset.commit(Change.Kind.WITHDRAWAL, new Step.Withdraw(dataset.path(name)));
+    }
+
+    private void doAndUndo(String name, Content content) throws Exception {
+        settle();
+        Map<Integer, Content> before = Map.copyOf(documents);
+        int number = dataset.changes.size();
+        int act = random.nextInt(4);
+        switch (act) {
+            case 0 -> withdraw(name);
+            case 1 -> correct(name, content);
+            case 2 -> edit(name, content, changed(content, content.document(), ++clock, clock));
+            default -> send(name, fresh(content.sender(), tomorrow()));
+        }
+        story.add("undo");
+        dataset.commit(Change.Kind.UNDO, new Step.Undo(dataset.changes.get(number)));
+        documents.clear();
+        documents.putAll(before);
+        folder.put(name, content);
+        if (act >= 2) {
+            put("touch", name, content);
+        }
+    }
+
+    /** Answers all questions in any order; then the rows must be the model's. */
+    private void settle() throws Exception {
+        for (int round = 0; round < 100 && !dataset.state.doubted().isEmpty(); round++) {
+            Version version = dataset.state
+                    .doubted()
+                    .get(random.nextInt(dataset.state.doubted().size()));
+            Doubt doubt = version.decision().doubt().orElseThrow();
+            boolean isCopy = doubt.others().stream()
+                    .anyMatch(other -> dataset.content(other).document()
+                            == dataset.content(version.id()).document());
+            Doubt.Answer answer = doubt.topic() == Doubt.Topic.LATE
+                    ? Doubt.Answer.STORE
+                    : isCopy ? Doubt.Answer.REPLACE : Doubt.Answer.UPDATE;
+            story.add(answer + " for " + version.name() + ": " + doubt.text());
+            Effect effect = dataset.commit(
+                            Change.Kind.ANSWER,
+                            new Step.Reply(version.id(), doubt.question().id(), answer))
+                    .effect();
+            if (dataset.state
+                    .version(version.id())
+                    .orElseThrow()
+                    .decision()
+                    .doubt()
+                    .isEmpty()) {
+                assertThat(doubt.options())
+                        .as("the question showed the effect")
+                        .filteredOn(option -> option.answer() == answer)
+                        .allMatch(option -> option.effect().equals(effect));
+            }
+        }
+        assertThat(dataset.state.doubted()).isEmpty();
+        List<Row> surplus = dataset.counting();
+        List<Row> missing = new ArrayList<>(HistoryModel.rows(kind, documents.values()));
+        missing.removeIf(surplus::remove);
+        assertThat(List.of(surplus, missing)).as("surplus and missing rows").containsOnly(List.of());
+    }
+}
