@@ -2,13 +2,18 @@ package io.landfall.engine.trial;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
-import io.landfall.engine.hdfs.RecentLedger;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.inspection.LocalInspection;
 import io.landfall.engine.manifest.LandedFile;
@@ -27,8 +32,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** What another contract would change for files that have landed. Stores and publishes nothing. */
 public final class ContractEffects {
@@ -66,14 +73,15 @@ public final class ContractEffects {
      * @param longest length of the longest file that is read
      */
     public Message compare(DatasetContract contract, int most, long longest) throws IOException {
-        RecentLedger ledger = new RecentLedger(hdfs, contract.dataset());
-        // More than are compared: a file that was processed again is new in the ledger, but arrived early.
-        List<LedgerEntry> newest = ledger
-                .counting(Math.max(most, CANDIDATES), entry -> entry.raw().isPresent() && entry.bytes() <= longest)
-                .stream()
-                .sorted(Comparator.comparing(ContractEffects::arrivedAt).reversed())
-                .limit(most)
-                .toList();
+        DatasetState state = History.read(hdfs, contract.dataset()).state();
+        // More than are compared: some may be too long.
+        List<Version> candidates = last(state.counting(), Math.max(most, CANDIDATES));
+        List<LedgerEntry> newest = new History(hdfs, contract.dataset())
+                .entries(candidates).values().stream()
+                        .filter(entry -> entry.raw().isPresent() && entry.bytes() <= longest)
+                        .sorted(Comparator.comparing(ContractEffects::arrivedAt).reversed())
+                        .limit(most)
+                        .toList();
         List<Message> lines = new ArrayList<>();
         for (LedgerEntry entry : newest) {
             try {
@@ -85,7 +93,7 @@ public final class ContractEffects {
             }
         }
         lines.addAll(summary());
-        for (LedgerEntry entry : ledger.failed().stream()
+        for (LedgerEntry entry : unread(state).stream()
                 .filter(entry -> entry.raw().isPresent()
                         && entry.bytes() <= longest
                         && !entry.contractSha256().equals(contract.sha256()))
@@ -95,6 +103,31 @@ public final class ContractEffects {
             lines.add(retried(contract, entry));
         }
         return Message.of("common.lines").with("lines", lines);
+    }
+
+    private static <T> List<T> last(List<T> all, int count) {
+        return all.subList(Math.max(0, all.size() - count), all.size());
+    }
+
+    /** The entries of the last files that failed, or that ask how to read them. */
+    private List<LedgerEntry> unread(DatasetState state) throws IOException {
+        List<Place> places = last(
+                state.places().stream()
+                        .filter(place ->
+                                place.outcome() == Place.Outcome.FAILED || place.outcome() == Place.Outcome.ASKS)
+                        .toList(),
+                CANDIDATES);
+        Set<FileRef> wanted = places.stream().map(Place::file).collect(Collectors.toSet());
+        List<LedgerEntry> entries = new ArrayList<>();
+        for (UnitRef unit : places.stream()
+                .map(place -> new UnitRef(place.file().dataset(), place.unit()))
+                .distinct()
+                .toList()) {
+            hdfs.ledger().entries(unit).orElse(List.of()).stream()
+                    .filter(entry -> wanted.contains(entry.file()))
+                    .forEach(entries::add);
+        }
+        return entries;
     }
 
     /** What would become of a file that failed or waits. */

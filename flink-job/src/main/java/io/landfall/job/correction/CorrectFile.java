@@ -4,10 +4,13 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.sender.Sender;
 import io.landfall.engine.correction.Reject;
 import io.landfall.engine.correction.RejectedRecords;
 import io.landfall.engine.hdfs.Hdfs;
@@ -17,33 +20,37 @@ import io.landfall.job.correction.CorrectedTable.Row;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.ClaimedFile;
 import io.landfall.job.landing.CommandLog;
-import io.landfall.job.landing.claim.ReprocessFile;
 import io.landfall.job.landing.claim.ReprocessFile.NotPossibleException;
 import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.version.KnownFiles;
+import io.landfall.job.landing.version.ReadAgain;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
-/** Corrects the rejected rows of one file: claims a new generation of it, which reads them in place of the old ones. */
+/** Corrects the rejected rows of one file: claims a new generation for each of its versions that they are of. */
 final class CorrectFile {
     private final Hdfs hdfs;
     private final FileHistory history;
     private final CommandLog commands;
-    private final ReprocessFile reprocess;
+    private final KnownFiles files;
     private final PinnedContracts contracts;
 
     CorrectFile(Hdfs hdfs) {
         this.hdfs = hdfs;
         this.history = new FileHistory(hdfs);
         this.commands = new CommandLog(hdfs);
-        this.reprocess = new ReprocessFile(hdfs);
+        this.files = new KnownFiles(hdfs);
         this.contracts = new PinnedContracts(hdfs);
     }
 
@@ -75,30 +82,47 @@ final class CorrectFile {
      *
      * @param sender in whose folder the correction is; the files of all others are unknown to it
      */
-    Result correct(Claim correction, Optional<String> sender, String name, List<Row> rows) throws IOException {
+    List<Result> correct(Claim correction, Optional<Sender> sender, String name, List<Row> rows) throws IOException {
         String dataset = correction.unit().dataset();
         String id = "correction " + correction.unit().id();
         String fileId = history.idOf(dataset, name);
-        Optional<Result> before = commands.read(id, "corrected-" + fileId, Result.class);
-        if (before.isPresent()) {
-            return before.get();
+        Optional<Result> byEarlierRelease = commands.read(id, "corrected-" + fileId, Result.class);
+        Optional<Result[]> before = commands.read(id, "versions-" + fileId, Result[].class);
+        if (before.isPresent() || byEarlierRelease.isPresent()) {
+            return before.map(Arrays::asList).orElse(byEarlierRelease.stream().toList());
         }
-        FileHistory.OfFile known = history.of(dataset, fileId);
-        Optional<LedgerEntry> counting = known.correctable()
-                .filter(entry -> known.hasSameRecords(rows.get(0).generation(), entry))
-                .or(known::newestSealed)
-                .filter(entry -> sender.isEmpty() || sender.equals(entry.sender()));
-        Result result = counting.isEmpty()
-                ? new Result(
+        List<Result> results = new ArrayList<>();
+        Map<LedgerEntry, List<Row>> byEntry = new LinkedHashMap<>();
+        for (List<Row> seen : rows.stream()
+                .collect(Collectors.groupingBy(Row::generation, TreeMap::new, Collectors.toList()))
+                .values()) {
+            long generation = seen.get(0).generation();
+            Optional<LedgerEntry> entry = files.correctable(dataset, fileId, Optional.of(generation))
+                    .filter(found -> sender.isEmpty()
+                            || found.sender()
+                                    .filter(sender.get().allNames()::contains)
+                                    .isPresent());
+            if (entry.isPresent() && files.hasSameRecords(fileId, generation, entry.get())) {
+                byEntry.computeIfAbsent(entry.get(), any -> new ArrayList<>()).addAll(seen);
+            } else {
+                results.add(new Result(
                         name,
                         Optional.empty(),
                         0,
-                        List.of(Message.of("correction.unknown-file").with("file", name)))
-                : correct(correction, id, counting.get(), rows);
-        return commands.keep(id, "corrected-" + fileId, result, Result.class);
+                        List.of(
+                                entry.isEmpty()
+                                        ? Message.of("correction.unknown-file").with("file", name)
+                                        : notTaken(seen.size(), name, Message.of("correction.outdated")))));
+            }
+        }
+        for (Map.Entry<LedgerEntry, List<Row>> each : byEntry.entrySet()) {
+            results.add(correct(correction, id, sender.map(Sender::name).orElse(""), each.getKey(), each.getValue()));
+        }
+        return List.of(commands.keep(id, "versions-" + fileId, results.toArray(Result[]::new), Result[].class));
     }
 
-    private Result correct(Claim correction, String id, LedgerEntry entry, List<Row> rows) throws IOException {
+    private Result correct(Claim correction, String id, String by, LedgerEntry entry, List<Row> rows)
+            throws IOException {
         String name = entry.file().name();
         List<Message> notes = new ArrayList<>();
         Map<Long, Map<String, String>> changed = changed(entry, rows, notes);
@@ -108,12 +132,20 @@ final class CorrectFile {
         Corrections all = Corrections.read(hdfs, entry.corrections()).with(changed);
 
         String path = Layout.raw(correction.unit(), correction.date()) + "/corrections-"
-                + entry.file().fileId() + ".json";
+                + FileRef.idOf(entry.file().key(), Json.text(changed)) + ".json";
 
         ClaimedFile from = correction.files().get(0);
         KeptCompanion kept = all.write(hdfs, path, from.file().name(), from.modified());
         try {
-            Claim claim = reprocess.claimCorrected(entry.file(), id, kept);
+            Claim claim = new ReadAgain(hdfs, id).corrected(entry.file(), kept, by);
+            if (!claim.reprocess()
+                    .orElseThrow()
+                    .corrections()
+                    .map(KeptCompanion::sha256)
+                    .equals(Optional.of(kept.sha256()))) {
+                hdfs.delete(path); // the table has rows of this version under its former name too
+                throw new NotPossibleException(Message.of("reprocess.busy").with("file", name));
+            }
             return new Result(name, Optional.of(claim), changed.size(), notes);
         } catch (NotPossibleException e) {
             return new Result(name, Optional.empty(), 0, List.of(e.coded()));
@@ -125,17 +157,7 @@ final class CorrectFile {
             throws IOException {
         RejectedRecords rejects = RejectedRecords.of(hdfs, contracts, entry);
         Map<Long, Row> wanted = new TreeMap<>();
-        int ofOtherContent = 0;
-        Map<Integer, Boolean> sameContent = new HashMap<>();
-        FileHistory.OfFile known =
-                history.of(entry.file().dataset(), entry.file().fileId());
-        for (Row row : rows) {
-            if (sameContent.computeIfAbsent(row.generation(), generation -> known.hasSameRecords(generation, entry))) {
-                wanted.put(row.row(), row);
-            } else {
-                ofOtherContent++;
-            }
-        }
+        rows.forEach(row -> wanted.put(row.row(), row));
         Map<Long, Map<String, String>> changed = new TreeMap<>();
         Set<String> charsets = new TreeSet<>();
         int[] others = new int[2];
@@ -160,17 +182,21 @@ final class CorrectFile {
         note(notes, others[0], name, Message.of("correction.unchanged"));
         note(notes, others[1], name, Message.of("correction.charset").with("charset", String.join(", ", charsets)));
         note(notes, wanted.size(), name, Message.of("correction.not-rejected"));
-        note(notes, ofOtherContent, name, Message.of("correction.outdated"));
+
         return changed;
     }
 
     private static void note(List<Message> notes, int rows, String name, Message what) {
         if (rows > 0) {
-            notes.add(Message.of("correction.not-taken")
-                    .with("file", name)
-                    .with("rows", rows)
-                    .with("why", what));
+            notes.add(notTaken(rows, name, what));
         }
+    }
+
+    private static Message notTaken(int rows, String name, Message why) {
+        return Message.of("correction.not-taken")
+                .with("file", name)
+                .with("rows", rows)
+                .with("why", why);
     }
 
     /** The row's texts by column; none if they are all as before. */

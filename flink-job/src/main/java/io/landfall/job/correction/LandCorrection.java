@@ -90,11 +90,10 @@ public final class LandCorrection {
         entry.contract(contract.version(), contract.sha256()).content(Optional.of(raw), Hashes.sha256(content));
         Map<String, List<Row>> rows =
                 new CorrectedTable(contract).read(file.file().name(), content, file.arrivedAt());
-        Optional<String> sender =
-                contract.senders().ofFolder(file.file().name()).map(Sender::name);
+        Optional<Sender> sender = contract.senders().ofFolder(file.file().name());
         List<Result> results = new ArrayList<>();
         for (Map.Entry<String, List<Row>> each : rows.entrySet()) {
-            results.add(correcting.correct(claim, sender, each.getKey(), each.getValue()));
+            results.addAll(correcting.correct(claim, sender, each.getKey(), each.getValue()));
         }
         List<Message> notes = new ArrayList<>();
         results.forEach(result -> notes.addAll(result.codedNotes()));

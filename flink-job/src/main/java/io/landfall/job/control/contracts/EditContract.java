@@ -11,6 +11,7 @@ import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
+import io.landfall.job.landing.commit.Commits;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.Optional;
@@ -19,12 +20,14 @@ import java.util.Optional;
 public final class EditContract implements Handler {
     private final ContractChanges changes;
     private final ContractStore store;
+    private final Commits commits;
     private final ProposeAgain drafting;
     private final ProposedContracts proposals;
 
     /** Takes its parts. */
     public EditContract(JobContracts contracts, Hdfs hdfs, String inbox, Clock clock) {
         this.changes = new ContractChanges(contracts, hdfs, clock);
+        this.commits = Commits.of(hdfs);
         this.store = new ContractStore(hdfs);
         this.drafting = new ProposeAgain(hdfs, inbox, clock);
         this.proposals = new ProposedContracts(hdfs);
@@ -48,7 +51,8 @@ public final class EditContract implements Handler {
                 order,
                 seen.isPresent() ? new Attributes(store.document(dataset, seen.get())) : now,
                 ContractChanges.edits(order, now.contract()));
-        return Answer.done(isChanged ? Message.of("edit.saved") : Message.of("edit.same"));
+        return Answer.done(isChanged ? Message.of("edit.saved") : Message.of("edit.same"))
+                .with(commits.catchUp(dataset));
     }
 
     @Override

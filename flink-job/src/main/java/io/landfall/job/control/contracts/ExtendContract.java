@@ -1,5 +1,7 @@
 package io.landfall.job.control.contracts;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
@@ -8,6 +10,7 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.FileHints;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
@@ -26,7 +29,7 @@ import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.CommandLog;
-import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.version.KnownFiles;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.Collections;
@@ -48,8 +51,11 @@ public final class ExtendContract implements Handler {
     private final ContractChanges changes;
     private final ReprocessFiles reprocess;
 
-    /** Kept for a replay, by when the files no longer have new columns. */
-    private record Decided(List<String> headers, List<String> files) {}
+    /** Kept for a replay, by when the files no longer have new columns. Release 1.1 named files instead of sources. */
+    private record Decided(
+            List<String> headers,
+            List<String> files,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<FileRef> sources) {}
 
     /** Takes its parts. */
     public ExtendContract(JobContracts contracts, Hdfs hdfs, ClaimEach each, Clock clock) {
@@ -66,7 +72,7 @@ public final class ExtendContract implements Handler {
         Decided decided =
                 before.isPresent() ? before.get() : commands.keep(order.id(), DECIDED, decide(order), Decided.class);
         return reprocess
-                .claim(order, decided.files())
+                .claim(order, decided.sources(), decided.files())
                 .answer(
                         order.isOn(Argument.LEAVE_OUT)
                                 ? Message.of("edit.left-out").with("columns", decided.headers())
@@ -75,10 +81,15 @@ public final class ExtendContract implements Handler {
 
     private Decided decide(Order order) throws IOException, RefusedException {
         String dataset = order.dataset(contracts);
-        LedgerEntry entry = new FileHistory(hdfs)
-                .of(dataset, order.required(Argument.FILE_ID))
-                .newest()
-                .filter(newest -> !unknown(newest).isEmpty())
+        KnownFiles files = new KnownFiles(hdfs);
+        LedgerEntry entry = files
+                .sources(
+                        dataset,
+                        order.find(Argument.FILE_ID),
+                        version -> true,
+                        source -> !unknown(source).isEmpty())
+                .stream()
+                .reduce((earlier, later) -> later)
                 .orElseThrow(() -> new RefusedException(Message.of("edit.no-new-columns")));
         List<String> headers = unknown(entry);
         Attributes now = new Attributes(changes.document(order));
@@ -107,11 +118,15 @@ public final class ExtendContract implements Handler {
                                 now.contract()));
         return new Decided(
                 headers,
-                hdfs
-                        .ledger()
-                        .newestWith(dataset, "-columns\"", other -> !Collections.disjoint(unknown(other), headers))
+                List.of(),
+                files
+                        .sources(
+                                dataset,
+                                Optional.empty(),
+                                version -> true,
+                                other -> !Collections.disjoint(unknown(other), headers))
                         .stream()
-                        .map(other -> other.file().fileId())
+                        .map(LedgerEntry::file)
                         .toList());
     }
 

@@ -3,14 +3,15 @@ package io.landfall.job.control.contracts;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ColumnMatches;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
-import io.landfall.engine.hdfs.RecentLedger;
 import io.landfall.engine.layout.header.ColumnNames;
 import io.landfall.engine.storage.ReadSample;
 import io.landfall.job.config.JobContracts;
@@ -18,6 +19,8 @@ import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
+import io.landfall.job.landing.commit.Commits;
+import io.landfall.job.landing.version.KnownFiles;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Map;
@@ -51,18 +54,23 @@ public final class MatchColumns implements Handler {
                 .collect(Collectors.toMap(
                         field -> proposed.columns().get(field).name(),
                         field -> target.columns().get(columnOfField[field]).name()));
-        Optional<LedgerEntry> newest = new RecentLedger(hdfs, target.dataset())
-                .counting(1, entry -> entry.rows().stored() > 0).stream()
-                        .max(Comparator.comparing(LedgerEntry::sealedAt));
+        Optional<FileRef> newest = Commits.of(hdfs)
+                .read(
+                        target.dataset(),
+                        state -> state.counting().stream()
+                                .map(Version::stored)
+                                .filter(stored -> stored.rows() > 0)
+                                .max(Comparator.comparing(Version.Stored::sealedAt))
+                                .map(Version.Stored::file));
         if (newest.isPresent()) {
-            LedgerEntry entry = newest.get();
+            LedgerEntry entry = new KnownFiles(hdfs).entry(newest.get());
             hdfs.write(
                     Layout.sample(entry.file()),
                     Json.bytes(new ReadSample(hdfs).read(entry, pinned.of(target.dataset(), entry.contractSha256()))));
         }
         hdfs.write(
                 Layout.matches(target.dataset(), target.sha256(), proposed.sha256()),
-                Json.bytes(new ColumnMatches(known, newest.map(LedgerEntry::file))));
+                Json.bytes(new ColumnMatches(known, newest)));
         return Answer.done(
                 Message.of("edit.matched").with("known", known.size()).with("columns", columnOfField.length));
     }

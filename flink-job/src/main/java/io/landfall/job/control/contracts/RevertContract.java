@@ -10,22 +10,24 @@ import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
+import io.landfall.job.landing.commit.Commits;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** {@code revert}: puts an earlier contract of a dataset into force again, or discards the edits of a proposed one. */
 public final class RevertContract implements Handler {
     private final JobContracts contracts;
     private final ApplyContracts applying;
+    private final Commits commits;
     private final ProposeAgain drafting;
     private final ProposedContracts proposals;
 
     /** Takes its parts. */
     public RevertContract(JobContracts contracts, Hdfs hdfs, String inbox, Clock clock) {
         this.contracts = contracts;
+        this.commits = Commits.of(hdfs);
         this.applying = new ApplyContracts(hdfs, clock);
         this.drafting = new ProposeAgain(hdfs, inbox, clock);
         this.proposals = new ProposedContracts(hdfs);
@@ -36,16 +38,16 @@ public final class RevertContract implements Handler {
         Optional<ProposedContract> proposed = proposals.find(order.required(Argument.DATASET));
         if (proposed.isPresent()) {
             drafting.draft(order, proposed.get().withEdits(List.of()));
-        } else {
-            applying.revert(
-                    order.dataset(contracts), order.find(Argument.CONTRACT).orElse(""), order.requestedBy());
-            contracts.latest();
+            return Answer.done(Message.of("edit.reverted"));
         }
-        return Answer.done(Message.of("edit.reverted"));
+        String dataset = order.dataset(contracts);
+        applying.revert(dataset, order.find(Argument.CONTRACT).orElse(""), order.requestedBy());
+        contracts.latest();
+        return Answer.done(Message.of("edit.reverted")).with(commits.catchUp(dataset));
     }
 
     @Override
-    public boolean isLong(Map<String, String> arguments) {
-        return Argument.CONTRACT.in(arguments).isEmpty();
+    public boolean isLong() {
+        return true;
     }
 }

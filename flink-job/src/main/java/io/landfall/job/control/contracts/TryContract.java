@@ -7,16 +7,21 @@ import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.EditWords;
 import io.landfall.contract.edit.Edits;
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.trial.ContractEffects;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
+import io.landfall.job.landing.commit.Commits;
+import io.landfall.job.landing.version.OutdatedRows;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -24,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** {@code try}: reports what the contract in force, or an edit of it, would change for the newest files. Saves nothing. */
+/** {@code try}: reports what the contract in force, or an edit of it, would change for the newest files, and for the rows that count. Saves nothing. */
 public final class TryContract implements Handler {
     private static final int FILES = 10;
     private static final int MAX_LINES = 15;
@@ -70,7 +75,36 @@ public final class TryContract implements Handler {
                         "effects",
                         proposed.isPresent()
                                 ? effects(drafting.tried(order, proposed.get().withEdit(edits)))
-                                : effects(after.contract())));
+                                : withStoredRows(after.contract())));
+    }
+
+    /** The first line is the effect of the change that saving commits. */
+    private Message withStoredRows(DatasetContract contract) throws IOException, RefusedException {
+        Commits commits = Commits.of(hdfs);
+        Change change;
+        try {
+            change = commits.preview(contract, List.of());
+        } catch (ImpossibleStepException e) {
+            throw new RefusedException(e.coded());
+        }
+        List<Message> lines = new ArrayList<>();
+        lines.add(Message.of("try.counting").with("effect", change.effect().inWords()));
+        long doubted = doubted(change.versions()) - doubted(change.before());
+        if (doubted > 0) {
+            lines.add(Message.of("try.doubted").with("files", doubted));
+        }
+        int outdated = new OutdatedRows(hdfs, commits).under(contract).size();
+        if (outdated > 0) {
+            lines.add(Message.of("try.read-again").with("files", outdated));
+        }
+        lines.add(effects(contract));
+        return Message.of("common.lines").with("lines", lines);
+    }
+
+    private static long doubted(List<Version> versions) {
+        return versions.stream()
+                .filter(version -> version.decision().doubt().isPresent())
+                .count();
     }
 
     private Message effects(DatasetContract contract) throws IOException {

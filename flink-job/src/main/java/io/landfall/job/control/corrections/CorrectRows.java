@@ -21,9 +21,10 @@ import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.CommandLog;
-import io.landfall.job.landing.claim.ReprocessFile;
 import io.landfall.job.landing.claim.ReprocessFile.NotPossibleException;
 import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.version.KnownFiles;
+import io.landfall.job.landing.version.ReadAgain;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -63,12 +64,12 @@ public final class CorrectRows implements Handler {
         Optional<Plan> before = commands.read(order.id(), "plan", Plan.class);
         Plan plan = before.isPresent() ? before.get() : commands.keep(order.id(), "plan", plan(order), Plan.class);
         try {
-            Claim claim = new ReprocessFile(hdfs).claimCorrected(plan.file(), order.id(), plan.corrections());
+            Claim claim = new ReadAgain(hdfs, order.id()).corrected(plan.file(), plan.corrections(), order.person());
             return new Answer(
                     Outcome.DONE,
                     Message.of("correction.started")
                             .with("done", plan.done())
-                            .with("file", plan.file().name()),
+                            .with("file", claim.files().get(0).file().name()),
                     List.of(claim),
                     List.of());
         } catch (NotPossibleException e) {
@@ -78,16 +79,16 @@ public final class CorrectRows implements Handler {
 
     private Plan plan(Order order) throws IOException, RefusedException {
         String dataset = order.dataset(contracts);
-        FileHistory.OfFile known = new FileHistory(hdfs).of(dataset, order.required(Argument.FILE_ID));
-        LedgerEntry entry =
-                known.correctable().orElseThrow(() -> new RefusedException(Message.of("command.not-sealed")));
-        if (!known.open().isEmpty()) {
+        String fileId = order.required(Argument.FILE_ID);
+        Optional<Long> seen = order.find(Argument.GENERATION);
+        KnownFiles files = new KnownFiles(hdfs);
+        LedgerEntry entry = files.correctable(dataset, fileId, seen)
+                .orElseThrow(() -> new RefusedException(Message.of("command.not-sealed")));
+        if (!new FileHistory(hdfs).of(dataset, fileId).open().isEmpty()) {
             throw new RefusedException(
                     Message.of("reprocess.busy").with("file", entry.file().name()));
         }
-        if (order.find(Argument.GENERATION)
-                .filter(seen -> !known.hasSameRecords(seen, entry))
-                .isPresent()) {
+        if (seen.isPresent() && !files.hasSameRecords(fileId, seen.get(), entry)) {
             throw new RefusedException(Message.of("correction.other-content")
                     .with("file", entry.file().name()));
         }

@@ -17,7 +17,7 @@ import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.correction.ExportRejects;
-import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.version.KnownFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -29,14 +29,14 @@ public final class ListRejects implements Handler {
     private final JobContracts contracts;
     private final Hdfs hdfs;
     private final PinnedContracts pinned;
-    private final FileHistory history;
+    private final KnownFiles files;
     private final ExportRejects rejects;
 
     public ListRejects(JobContracts contracts, Hdfs hdfs) {
         this.contracts = contracts;
         this.hdfs = hdfs;
         this.pinned = new PinnedContracts(hdfs);
-        this.history = new FileHistory(hdfs);
+        this.files = new KnownFiles(hdfs);
         this.rejects = new ExportRejects(hdfs);
     }
 
@@ -44,12 +44,12 @@ public final class ListRejects implements Handler {
     public Answer carryOut(Order order) throws IOException, RefusedException {
         String dataset = order.dataset(contracts);
         String fileId = order.required(Argument.FILE_ID);
-        LedgerEntry entry = history.of(dataset, fileId)
-                .correctable()
+        LedgerEntry entry = files.correctable(dataset, fileId, order.find(Argument.GENERATION))
                 .orElseThrow(() -> new RefusedException(Message.of("command.not-sealed")));
         if (order.isOn(Argument.WORKBOOK)) {
             return answer(
-                    entry, writeWorkbook(entry, order.find(Argument.LANGUAGE).orElse("en")));
+                    entry,
+                    writeWorkbook(entry, fileId, order.find(Argument.LANGUAGE).orElse("en")));
         }
         RejectedRecords records = RejectedRecords.of(hdfs, pinned, entry);
         RejectedRows rows = new RejectListing(
@@ -68,12 +68,11 @@ public final class ListRejects implements Handler {
     }
 
     /** Says how many rows it has. */
-    private long writeWorkbook(LedgerEntry entry, String language) throws IOException {
+    private long writeWorkbook(LedgerEntry entry, String fileId, String language) throws IOException {
         Path folder = Files.createTempDirectory("landfall-rejects");
         try {
             ExportRejects.Written written = rejects.write(List.of(entry), folder, language);
-            String path =
-                    Layout.rejectsWorkbook(entry.file().dataset(), entry.file().fileId());
+            String path = Layout.rejectsWorkbook(entry.file().dataset(), fileId);
             org.apache.hadoop.fs.Path temporary = hdfs.temporary(path);
             try (OutputStream out = hdfs.create(temporary)) {
                 Files.copy(written.workbook(), out);

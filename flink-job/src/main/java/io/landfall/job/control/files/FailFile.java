@@ -16,6 +16,7 @@ import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.event.LedgerEvents;
 import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.commit.CatchUp;
 import io.landfall.job.landing.history.FailUnit;
 import io.landfall.job.landing.history.FileHistory;
 import java.io.IOException;
@@ -31,15 +32,17 @@ public final class FailFile implements Handler {
     private static final String STAGE = "control";
 
     /** The short word for why such a file failed. */
-    static final String REASON = "by-hand";
+    private static final String REASON = "by-hand";
 
     private final JobContracts contracts;
     private final FileHistory generations;
     private final FailUnit failing;
+    private final Hdfs hdfs;
 
     public FailFile(JobContracts contracts, Hdfs hdfs, Clock clock) {
         this.contracts = contracts;
         this.generations = new FileHistory(hdfs);
+        this.hdfs = hdfs;
         this.failing = new FailUnit(hdfs, clock);
     }
 
@@ -67,12 +70,20 @@ public final class FailFile implements Handler {
         }
         LedgerEntry entry = entries.get(0);
         return new Answer(
-                Outcome.DONE,
-                Message.of("command.fail.done")
-                        .with("file", entry.file().name())
-                        .with("generation", generation),
-                List.of(),
-                LedgerEvents.sealed(entry));
+                        Outcome.DONE,
+                        Message.of("command.fail.done")
+                                .with("file", entry.file().name())
+                                .with("generation", generation),
+                        List.of(),
+                        LedgerEvents.sealed(entry))
+                .with(CatchUp.one(hdfs, dataset));
+    }
+
+    /** Whether this command has failed a generation. */
+    static boolean hasFailed(LedgerEntry entry) {
+        return entry.failure()
+                .filter(failure -> failure.reason().equals(REASON))
+                .isPresent();
     }
 
     /** The files of a unit are sealed together. */
@@ -91,10 +102,7 @@ public final class FailFile implements Handler {
         }
         LedgerEntry newest = known.newest().get();
         String name = newest.file().name();
-        if (newest.status() == Status.FAILED
-                && newest.failure()
-                        .filter(failure -> failure.reason().equals(REASON))
-                        .isPresent()) {
+        if (hasFailed(newest)) {
             return new Answer(
                     Outcome.DONE,
                     Message.of("command.fail.before")

@@ -24,10 +24,11 @@ import io.landfall.job.landing.claim.ReprocessFile;
 import io.landfall.job.landing.claim.ReprocessFile.NotPossibleException;
 import io.landfall.job.landing.claim.ReprocessFile.Terms;
 import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.version.KnownFiles;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * {@code reprocess}: takes closed files through the stages again. Which files it means is kept before the first of them
@@ -50,16 +51,15 @@ public final class ReprocessFiles implements Handler {
         this.each = each;
     }
 
-    /** The files that a command means. */
-    private record Plan(List<String> files) {}
-
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
         contracts.latest(); // people often give this command right after apply
         ChosenFiles chosen = ChosenFiles.of(order, contracts);
-        Optional<Plan> before = commands.read(order.id(), "plan", Plan.class);
-        Plan plan = before.isPresent() ? before.get() : commands.keep(order.id(), "plan", plan(chosen), Plan.class);
-        if (plan.files().isEmpty()) {
+        Optional<ReprocessPlan> before = commands.read(order.id(), "plan", ReprocessPlan.class);
+        ReprocessPlan plan = before.isPresent()
+                ? before.get()
+                : commands.keep(order.id(), "plan", plan(order, chosen), ReprocessPlan.class);
+        if (plan.files().isEmpty() && plan.versions().isEmpty()) {
             Message none = Message.of("reprocess.none")
                     .with("dataset", chosen.dataset())
                     .with("choice", chosen.inWords());
@@ -67,7 +67,7 @@ public final class ReprocessFiles implements Handler {
                     ? Answer.done(Message.of("reprocess.nothing-to-do").with("reason", none))
                     : Answer.refused(none);
         }
-        ClaimEach.Claimed all = claim(order, plan.files());
+        ClaimEach.Claimed all = claim(order, plan.versions(), plan.files());
         return chosen.fileId().isPresent()
                 ? ofOne(all)
                 : all.answer(Message.of("reprocess.many")
@@ -76,15 +76,26 @@ public final class ReprocessFiles implements Handler {
                         .with("choice", chosen.inWords()));
     }
 
-    /** A change of the senders starts files by itself. They are not reported as busy when the page asks for all older files. */
-    private Plan plan(ChosenFiles chosen) throws IOException, RefusedException {
-        List<String> files = new ArrayList<>();
-        for (String file : chosen.find(generations, contracts)) {
-            if (!(chosen.older() && chosen.withFailed() && isUnderway(chosen.dataset(), file))) {
-                files.add(file);
+    /** A change of the contract may start files by itself. They are not reported as busy when someone asks for all older files. */
+    private ReprocessPlan plan(Order order, ChosenFiles chosen) throws IOException, RefusedException {
+        DatasetContract contract = contracts.of(chosen.dataset()).orElseThrow();
+        ReprocessPlan.Builder plan = new ReprocessPlan.Builder(
+                hdfs,
+                version -> !version.stored().contract().equals(contract.sha256())
+                        || (order.isOn(Argument.WITHOUT_CORRECTIONS)
+                                && !version.stored().corrections().isEmpty()));
+        if (chosen.fileId().isPresent()) {
+            plan.addNamed(chosen.dataset(), chosen.fileId().get());
+            return plan.build();
+        }
+        boolean mayHaveStarted =
+                chosen.older() && (chosen.withFailed() || contract.series().isPresent());
+        for (ChosenFiles.Chosen file : chosen.find(new KnownFiles(hdfs), contracts)) {
+            if (!(mayHaveStarted && isUnderway(chosen.dataset(), file.file().path()))) {
+                plan.add(file);
             }
         }
-        return new Plan(files);
+        return plan.build();
     }
 
     /** Whether a file is being processed under the contract in force. */
@@ -108,59 +119,42 @@ public final class ReprocessFiles implements Handler {
         }
     }
 
-    /** Claims a new generation for each of these files of the command's dataset. */
-    public ClaimEach.Claimed claim(Order order, List<String> files) throws IOException, RefusedException {
-        ChosenFiles chosen = ChosenFiles.of(order, contracts);
-        LastingAnswers lasting = LastingAnswers.read(hdfs, chosen.dataset());
-        ClaimEach.Claimed all = each.claim(chosen.dataset(), files, file -> claim(order, chosen, file, lasting));
-        orderDecoding(chosen.dataset(), all.claims());
+    /** Claims a new generation for some sources, and then for the newest content of some paths. */
+    public ClaimEach.Claimed claim(Order order, List<FileRef> sources, List<String> paths)
+            throws IOException, RefusedException {
+        String dataset = order.dataset(contracts);
+        String contract = contracts.of(dataset).orElseThrow().sha256();
+        LastingAnswers lasting = LastingAnswers.read(hdfs, dataset);
+        Function<LedgerEntry, Terms> terms = source -> new Terms(
+                contract,
+                order.isOn(Argument.WITHOUT_CORRECTIONS) ? Optional.empty() : source.corrections(),
+                source.allAnswers(),
+                lasting.forFile(source.file().name()),
+                false,
+                order.person());
+        ClaimEach.Claimed all = ClaimEach.Claimed.all(List.of(
+                each.again(order, sources, paths, terms),
+                each.claim(dataset, paths, path -> claimNewest(order, path, terms))));
+        orderDecoding(dataset, all.claims());
         return all;
     }
 
-    private Claim claim(Order order, ChosenFiles chosen, String file, LastingAnswers lasting)
+    private Claim claimNewest(Order order, String path, Function<LedgerEntry, Terms> terms)
             throws IOException, NotPossibleException, RefusedException {
-        if (chosen.fileId().isEmpty()) {
-            Optional<LedgerEntry> failed = generations
-                    .of(chosen.dataset(), file)
-                    .newest()
-                    .filter(entry -> entry.failure()
-                            .filter(failure -> failure.reason().equals(FailFile.REASON))
-                            .isPresent());
-            if (failed.isPresent()) {
-                String name = failed.get().file().name();
-                throw new RefusedException(
-                        Message.of("reprocess.failed-by-hand").with("file", name));
-            }
+        String dataset = order.required(Argument.DATASET);
+        Optional<LedgerEntry> failed = generations.of(dataset, path).newest().filter(FailFile::hasFailed);
+        if (failed.isPresent() && order.find(Argument.FILE_ID).isEmpty()) {
+            throw new RefusedException(Message.of("reprocess.failed-by-hand")
+                    .with("file", failed.get().file().name()));
         }
-        Optional<LedgerEntry> replaced = generations
-                .of(chosen.dataset(), file)
-                .newest()
-                .filter(entry -> entry.replacedBy().isPresent());
-        if (replaced.isPresent() && commands.read(order.id(), file, Claim.class).isEmpty()) {
-            throw new RefusedException(Message.of("replace.undo-first")
-                    .with("file", replaced.get().file().name())
-                    .with(
-                            "other",
-                            replaced.get().replacedBy().orElseThrow().file().name()));
-        }
-        String contract = contracts.of(chosen.dataset()).orElseThrow().sha256();
-        return reprocess.claim(
-                chosen.dataset(),
-                file,
-                order.id(),
-                source -> new Terms(
-                        contract,
-                        order.isOn(Argument.WITHOUT_CORRECTIONS) ? Optional.empty() : source.corrections(),
-                        source.allAnswers(),
-                        lasting.forFile(source.file().name()),
-                        false));
+        return reprocess.claim(dataset, path, order.id(), terms);
     }
 
     private static Answer ofOne(ClaimEach.Claimed one) throws RefusedException {
         if (one.claims().isEmpty()) {
             throw new RefusedException(one.problems().get(0));
         }
-        FileRef file = one.claims().get(0).files().get(0).file();
+        FileRef file = one.claims().get(one.claims().size() - 1).files().get(0).file();
         return one.answer(Message.of("reprocess.one").with("file", file.name()).with("generation", file.generation()));
     }
 

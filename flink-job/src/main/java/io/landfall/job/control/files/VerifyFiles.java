@@ -2,6 +2,8 @@ package io.landfall.job.control.files;
 
 import io.landfall.contract.dataset.KeepRules;
 import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
@@ -14,27 +16,26 @@ import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.control.order.Words;
 import io.landfall.job.landing.CommandLog;
-import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.version.KnownFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
-/** {@code verify}: proves sealed files again, from the raw copy to the footers. Changes nothing. */
+/** {@code verify}: proves the accepted versions of files again, from the raw copy to the footers. Changes nothing. */
 public final class VerifyFiles implements Handler {
     private final JobContracts contracts;
     private final Hdfs hdfs;
-    private final FileHistory generations;
+    private final KnownFiles files;
     private final Proof proof;
     private final Clock clock;
 
     public VerifyFiles(JobContracts contracts, Hdfs hdfs, Proof proof, Clock clock) {
         this.contracts = contracts;
         this.hdfs = hdfs;
-        this.generations = new FileHistory(hdfs);
+        this.files = new KnownFiles(hdfs);
         this.proof = proof;
         this.clock = clock;
     }
@@ -49,20 +50,20 @@ public final class VerifyFiles implements Handler {
         long rows = 0;
         int notSealed = 0;
         LedgerEntry last = null;
-        for (String fileId : chosen.find(generations, contracts)) {
-            Optional<LedgerEntry> sealed = generations
-                    .of(chosen.dataset(), fileId)
-                    .newestSealed()
-                    .filter(entry -> keep.keepsAll(entry.sealedAt(), now));
-            if (sealed.isEmpty()) {
-                notSealed++;
-                continue;
-            }
-            last = sealed.get();
+        List<Version> kept = new ArrayList<>();
+        for (ChosenFiles.Chosen file : chosen.find(files, contracts)) {
+            boolean hasRows = kept.addAll(file.versions().stream()
+                    .filter(version -> version.status() == Decision.Status.ACCEPTED
+                            && keep.keepsAll(version.stored().sealedAt(), now))
+                    .toList());
+            notSealed += hasRows ? 0 : 1;
+        }
+        for (Version version : kept) {
+            last = files.entry(version.stored().file());
             List<Message> found = proof.deviations(last);
             FileRef file = last.file();
             found.forEach(deviation -> deviations.add(Message.of("verify.deviation")
-                    .with("file", file.name())
+                    .with("file", version.name())
                     .with("generation", file.generation())
                     .with("deviation", deviation)));
             proven += found.isEmpty() ? 1 : 0;
@@ -96,7 +97,7 @@ public final class VerifyFiles implements Handler {
         }
         Message what = chosen.fileId().isPresent()
                 ? Message.of("verify.one-holds")
-                        .with("file", last.file().name())
+                        .with("file", kept.get(kept.size() - 1).name())
                         .with("generation", last.file().generation())
                         .with("path", last.path())
                 : Message.of("verify.many-hold")

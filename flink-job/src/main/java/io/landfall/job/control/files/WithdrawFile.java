@@ -2,43 +2,60 @@ package io.landfall.job.control.files;
 
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.history.ImpossibleStepException;
+import io.landfall.engine.history.Step;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
+import io.landfall.job.control.order.OrderedChanges;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.control.order.Words;
 import io.landfall.job.event.LedgerEvents;
 import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.claim.ReprocessFile;
 import io.landfall.job.landing.claim.ReprocessFile.NotPossibleException;
+import io.landfall.job.landing.commit.Commits;
+import io.landfall.job.landing.commit.Committed;
 import io.landfall.job.landing.history.FileHistory;
-import io.landfall.job.landing.history.WriteLedger;
+import io.landfall.job.landing.version.KnownFile;
+import io.landfall.job.landing.version.KnownFiles;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * {@code withdraw}: takes back a file that should not have come. A new generation says so, and from then on no row of the
+ * {@code withdraw}: takes back a file that should not have come. A change and a new generation say so, and from then on no row of the
  * file counts. The janitor removes what was kept of it.
  */
 public final class WithdrawFile implements Handler {
+    private static final String BEFORE = "withdrawn-before";
+
     private final JobContracts contracts;
     private final Hdfs hdfs;
     private final FileHistory history;
     private final ReprocessFile reprocess;
-    private final WriteLedger ledger;
+    private final Commits commits;
+    private final CommandLog commands;
     private final Clock clock;
     private final Duration eraseAfter;
 
@@ -47,7 +64,8 @@ public final class WithdrawFile implements Handler {
         this.hdfs = hdfs;
         this.history = new FileHistory(hdfs);
         this.reprocess = new ReprocessFile(hdfs);
-        this.ledger = new WriteLedger(hdfs, clock);
+        this.commits = Commits.of(hdfs);
+        this.commands = new CommandLog(hdfs);
         this.clock = clock;
         this.eraseAfter = eraseAfter;
     }
@@ -56,35 +74,83 @@ public final class WithdrawFile implements Handler {
     public Answer carryOut(Order order) throws IOException, RefusedException {
         String dataset = order.dataset(contracts);
         String fileId = order.required(Argument.FILE_ID);
-        Optional<LedgerEntry> newest = history.of(dataset, fileId).newest();
-        if (newest.filter(entry ->
-                        entry.status() == Status.WITHDRAWN && entry.replacedBy().isEmpty())
-                .isPresent()) {
-            return answer(
-                    newest.get(),
-                    Message.of("command.withdraw.before")
-                            .with("file", newest.get().file().name()));
+        KnownFiles files = new KnownFiles(hdfs);
+        Optional<KnownFile> known = files.of(dataset, fileId);
+        Optional<FileRef> before = commands.read(order.id(), BEFORE, FileRef.class);
+        if (before.isEmpty() && commands.read(order.id(), fileId, Claim.class).isEmpty()) {
+            before = known.filter(file -> file.place().outcome() == Place.Outcome.WITHDRAWN
+                            && file.active().isEmpty())
+                    .map(file -> file.place().file());
         }
-        if (newest.filter(entry -> entry.status() == Status.CORRECTION).isPresent()) {
+        if (before.isPresent()) {
+            FileRef file = commands.keep(order.id(), BEFORE, before.get(), FileRef.class);
+            return new Answer(
+                    Outcome.DONE,
+                    withAdvice(Message.of("command.withdraw.before").with("file", file.name())),
+                    List.of(),
+                    LedgerEvents.sealed(files.entry(file)));
+        }
+        if (known.filter(file -> file.status() == FileStatus.CORRECTION).isPresent()) {
             throw new RefusedException(Message.of("command.withdraw.correction")
-                    .with("file", newest.get().file().name()));
+                    .with("file", known.get().place().file().name()));
         }
-        Claim claim;
         try {
-            claim = reprocess.claimNext(dataset, fileId, order.id());
+            Answer done = withdraw(order, reprocess.claimNext(dataset, fileId, order.id()));
+            return known.flatMap(KnownFile::held)
+                    .filter(held -> !held.path().equals(fileId) && held.status() == Decision.Status.ACCEPTED)
+                    .map(held -> done.and(
+                            Answer.done(Message.of("command.withdraw.copy").with("file", held.name()))))
+                    .orElse(done);
         } catch (NotPossibleException e) {
             throw new RefusedException(e.coded());
+        } catch (ImpossibleStepException e) {
+            throw new RefusedException(e.coded());
         }
+    }
+
+    private Answer withdraw(Order order, Claim claim) throws IOException, ImpossibleStepException {
         FileRef file = claim.files().get(0).file();
+        Message done = withAdvice(Message.of("command.withdraw.now").with("file", file.name()));
+        Optional<Committed> before = commits.committed(file.dataset(), order.id());
+        if (before.isPresent()) {
+            return OrderedChanges.reply(done, before.get());
+        }
+        Optional<LedgerEntry> byEarlierRelease = history.entry(file);
+        if (byEarlierRelease.isPresent()) {
+            return new Answer(Outcome.DONE, done, List.of(), LedgerEvents.sealed(byEarlierRelease.get()));
+        }
         Message reason = Message.of("file.withdrawn")
-                .with("user", Order.shortened(order.requestedBy()))
+                .with("user", order.person())
                 .with("reason", Order.shortened(order.required(Argument.REASON)));
         hdfs.writeNew(
-                Layout.withdrawn(file),
-                Json.bytes(new Withdrawal(file, reason.english(), clock.instant(), Optional.empty())));
-        LedgerEntry written =
-                ledger.write(claim.unit(), List.of(entry(claim, reason))).get(0);
-        return answer(written, Message.of("command.withdraw.now").with("file", file.name()));
+                Layout.withdrawn(file), Json.bytes(commits.read(file.dataset(), state -> record(state, file, reason))));
+        return OrderedChanges.reply(
+                done,
+                commits.commit(
+                        file.dataset(),
+                        new OrderedChanges(hdfs, clock).cause(order, Change.Kind.WITHDRAWAL),
+                        List.of(new Step.Withdraw(file.fileId())),
+                        entry(claim, reason)));
+    }
+
+    /** The earlier edits of a renamed file are at its old path. */
+    private Withdrawal record(DatasetState state, FileRef file, Message reason) {
+        List<Version> here = state.versionsAt(file.fileId());
+        Set<String> lines =
+                here.stream().map(version -> version.decision().line()).collect(Collectors.toSet());
+        return new Withdrawal(
+                file,
+                reason.english(),
+                clock.instant(),
+                Optional.empty(),
+                state.versions().stream()
+                        .filter(version -> lines.contains(version.decision().line()))
+                        .map(Version::id)
+                        .toList(),
+                here.stream()
+                        .filter(version -> version.status() == Decision.Status.ACCEPTED)
+                        .map(Version::id)
+                        .toList());
     }
 
     private LedgerEntry.Builder entry(Claim claim, Message reason) throws IOException {
@@ -102,10 +168,8 @@ public final class WithdrawFile implements Handler {
                 .codedNotes(List.of(reason));
     }
 
-    private Answer answer(LedgerEntry entry, Message what) {
-        Message message =
-                Message.of("command.withdraw.done").with("what", what).with("time", Words.duration(eraseAfter));
-        return new Answer(Outcome.DONE, message, List.of(), LedgerEvents.sealed(entry));
+    private Message withAdvice(Message what) {
+        return Message.of("command.withdraw.done").with("what", what).with("time", Words.duration(eraseAfter));
     }
 
     @Override

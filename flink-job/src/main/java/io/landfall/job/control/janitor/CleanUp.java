@@ -32,7 +32,7 @@ public final class CleanUp implements Handler {
                     .with("minutes", Janitor.YOUNGEST.toMinutes())
                     .with("seconds", older.toSeconds()));
         }
-        return Answer.done(janitor.sweep(older, order.isOn(Argument.DRY_RUN)).inWords());
+        return janitor.sweep(older, order.isOn(Argument.DRY_RUN)).answer();
     }
 
     @Override

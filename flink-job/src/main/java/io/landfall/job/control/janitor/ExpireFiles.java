@@ -1,15 +1,27 @@
 package io.landfall.job.control.janitor;
 
+import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.KeepRules;
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.KeptRows;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.ledger.Unusual;
+import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.Hdfs.Child;
+import io.landfall.engine.history.ImpossibleStepException;
+import io.landfall.engine.history.Step;
+import io.landfall.job.landing.commit.Commits;
 import io.landfall.job.landing.history.FileHistory;
 import io.landfall.job.unusual.ComparisonLog;
 import java.io.IOException;
@@ -19,7 +31,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Removes rows, rejected rows and untouched copies that are older than their contract keeps them. */
 final class ExpireFiles {
@@ -35,19 +50,24 @@ final class ExpireFiles {
         KeepRules keep = contract.arrival().keep();
         Optional<Instant> rows = keep.rows().map(now::minus);
         if (rows.isPresent()) {
-            // Readers must know it first. A longer time that is declared later does not bring removed rows back.
-            if (!sweep.isDryRun() && rows.get().isAfter(hdfs.ledger().keptSince(dataset))) {
-                hdfs.write(Layout.keptRows(dataset), Json.bytes(new KeptRows(rows.get())));
-            }
             if (!sweep.isDryRun()) {
-                new ComparisonLog(hdfs).expire(dataset, rows.get());
+                end(dataset, rows.get(), now, sweep);
             }
-            parts("curated/" + dataset, dataset, rows.get(), sweep);
-            parts(Layout.TABLES + "/" + dataset, dataset, rows.get(), sweep);
+            Set<String> needed = Commits.of(hdfs)
+                    .read(
+                            dataset,
+                            state -> state.versions().stream()
+                                    .filter(version -> version.status() == Decision.Status.WAITING
+                                            || version.status() == Decision.Status.WITHDRAWN
+                                            || (!sweep.isDryRun() && version.status() != Decision.Status.ERASED))
+                                    .map(version -> version.stored().unit())
+                                    .collect(Collectors.toSet()));
+            parts("curated/" + dataset, dataset, rows.get(), needed, sweep);
+            parts(Layout.TABLES + "/" + dataset, dataset, rows.get(), needed, sweep);
         }
         Optional<Duration> rejects = keep.rejects();
         if (rejects.isPresent()) {
-            parts("quarantine/" + dataset, dataset, now.minus(rejects.get()), sweep);
+            parts("quarantine/" + dataset, dataset, now.minus(rejects.get()), Set.of(), sweep);
         }
         Optional<Duration> copies = keep.rawCopies();
         if (copies.isPresent()) {
@@ -55,12 +75,32 @@ final class ExpireFiles {
         }
     }
 
-    private void parts(String folder, String dataset, Instant before, Sweep sweep) throws IOException {
+    /** Readers must know it first. A longer time that is declared later does not bring removed rows back. */
+    private void end(String dataset, Instant before, Instant now, Sweep sweep) throws IOException {
+        try {
+            sweep.passOn(Commits.of(hdfs)
+                    .commit(
+                            dataset,
+                            new Change.Cause(Change.Kind.EXPIRY, "", now, "", Message.NONE, 0),
+                            List.of(new Step.Expire(before)))
+                    .passOn());
+        } catch (ImpossibleStepException e) {
+            throw new IllegalStateException("the rows of " + dataset + " can't expire", e);
+        }
+        if (before.isAfter(hdfs.ledger().keptSince(dataset))) {
+            hdfs.write(Layout.keptRows(dataset), Json.bytes(new KeptRows(before)));
+        }
+        new ComparisonLog(hdfs).expire(dataset, before);
+    }
+
+    /** Leaves the parts of the needed units: an answer or an undo can make their rows count. */
+    private void parts(String folder, String dataset, Instant before, Set<String> needed, Sweep sweep)
+            throws IOException {
         for (Child day : hdfs.list(folder)) {
             Map<String, Boolean> old = new HashMap<>();
             for (Child part : hdfs.list(day.path())) {
                 Matcher name = Janitor.PART.matcher(part.name());
-                if (name.matches() && part.modified().isBefore(before)) {
+                if (name.matches() && part.modified().isBefore(before) && !needed.contains(name.group(1))) {
                     String unit = name.group(1);
                     if (!old.containsKey(unit)) {
                         old.put(unit, isSealedBefore(new UnitRef(dataset, unit), before));
@@ -74,11 +114,13 @@ final class ExpireFiles {
     }
 
     private void copies(String dataset, Instant before, Sweep sweep) throws IOException {
+        Set<String> needed = foldersOfDoubted(dataset);
         for (Child day : hdfs.list(Layout.RAW + "/" + dataset)) {
             for (Child unit : hdfs.list(day.path())) {
                 boolean isOld = unit.folder()
                         && unit.modified().isBefore(before)
                         && UnitRef.isId(unit.name())
+                        && !needed.contains(unit.path())
                         && isSealedBefore(new UnitRef(dataset, unit.name()), before)
                         && !isKeptForAnswers(new UnitRef(dataset, unit.name()), before);
                 if (isOld) {
@@ -91,6 +133,24 @@ final class ExpireFiles {
                 }
             }
         }
+    }
+
+    /** Answering for a version may process it again, from a copy and corrections of earlier generations. */
+    private Set<String> foldersOfDoubted(String dataset) throws IOException {
+        List<Version> doubted = Commits.of(hdfs)
+                .read(
+                        dataset,
+                        state -> state.versions().stream()
+                                .filter(version -> state.status(version) == FileStatus.WAITS
+                                        || state.status(version) == FileStatus.AMBER)
+                                .toList());
+        return new History(hdfs, dataset)
+                .entries(doubted).values().stream()
+                        .flatMap(entry -> Stream.concat(
+                                entry.raw().map(RawCopy::path).stream(),
+                                entry.companions().stream().map(KeptCompanion::path)))
+                        .map(LastingAnswers::folderOf)
+                        .collect(Collectors.toSet());
     }
 
     private boolean isSealedBefore(UnitRef unit, Instant before) throws IOException {

@@ -1,6 +1,8 @@
 package io.landfall.job.control.janitor;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -9,6 +11,8 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.Hdfs.Child;
 import io.landfall.job.config.JobContracts;
+import io.landfall.job.landing.commit.CatchUp;
+import io.landfall.job.landing.commit.Commits;
 import io.landfall.job.landing.history.FileHistory;
 import java.io.IOException;
 import java.time.Clock;
@@ -28,7 +32,7 @@ import java.util.stream.Collectors;
 
 /**
  * Removes debris, which a failure left behind and no reader counts, what was kept of withdrawn files,
- * and what is older than its contract keeps it. It goes by the ledger alone, takes nothing of a generation that is on its way, and leaves alone whatever it does not know.
+ * and what is older than its contract keeps it. It goes by history and ledger, takes nothing of a generation that is on its way, and leaves alone whatever it does not know.
  */
 public final class Janitor {
     /** Younger things may be being written; clocks of two machines may differ by minutes. */
@@ -36,6 +40,9 @@ public final class Janitor {
 
     /** A command may come again from Kafka as long as this. */
     static final Duration RECEIPTS_KEPT = Duration.ofDays(30);
+
+    /** Releases up to 1.1 looked contents and sketches up here. */
+    private static final String CONTENT = "content";
 
     private static final List<String> FOLDERS = List.of(
             Layout.RAW,
@@ -45,7 +52,8 @@ public final class Janitor {
             "quarantine",
             Layout.TABLES,
             "contracts",
-            "content",
+            CONTENT,
+            HistoryLayout.FOLDER,
             "index",
             "collected",
             "control");
@@ -111,8 +119,39 @@ public final class Janitor {
         withdrawn.erase(now.minus(eraseAfter), now, sweep);
         for (DatasetContract contract : contracts.now().byDataset().values()) {
             expired.expire(contract, now, sweep);
+            staged(contract.dataset(), now.minus(older), sweep);
+            if (!dryRun) {
+                sweep.passOn(CatchUp.one(hdfs, contract.dataset()));
+            }
+        }
+        if (Commits.of(hdfs).isInForce()) {
+            obsolete(CONTENT, sweep);
+            if (!dryRun) {
+                hdfs.deleteFolder(CONTENT);
+            }
         }
         return sweep;
+    }
+
+    /** The ledger files of changes that were never committed. Reading the state completes the last change that was. */
+    private void staged(String dataset, Instant before, Sweep sweep) throws IOException {
+
+        for (Child file : hdfs.list(HistoryLayout.FOLDER + "/" + dataset + "/staged")) {
+            if (file.name().endsWith(".jsonl") && file.modified().isBefore(before)) {
+                Commits.of(hdfs).read(dataset, DatasetState::number);
+                remove(file, Sweep.Kind.TEMPORARY, sweep);
+            }
+        }
+    }
+
+    private void obsolete(String folder, Sweep sweep) throws IOException {
+        for (Child child : hdfs.list(folder)) {
+            if (child.folder()) {
+                obsolete(child.path(), sweep);
+            } else {
+                sweep.count(child, Sweep.Kind.OBSOLETE);
+            }
+        }
     }
 
     /** What was never published. A copy may take longer than any age: while its generation is open, it stays. */

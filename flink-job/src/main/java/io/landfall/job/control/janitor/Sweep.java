@@ -3,7 +3,9 @@ package io.landfall.job.control.janitor;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.engine.hdfs.Hdfs.Child;
+import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Words;
+import io.landfall.job.landing.claim.Claims;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -20,6 +22,7 @@ final class Sweep {
     private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
     private final List<String> examples = new ArrayList<>();
     private final List<String> left = new ArrayList<>();
+    private final List<Claims> committed = new ArrayList<>();
     private long bytes;
     private long leftCount;
 
@@ -34,7 +37,8 @@ final class Sweep {
         CLAIM,
         RECEIPT,
         WITHDRAWN,
-        EXPIRED;
+        EXPIRED,
+        OBSOLETE;
 
         Message words(long count) {
             return switch (this) {
@@ -43,6 +47,7 @@ final class Sweep {
                 case CLAIM -> Message.of("janitor.claim").with("count", count);
                 case RECEIPT -> Message.of("janitor.receipt").with("count", count);
                 case WITHDRAWN -> Message.of("janitor.withdrawn").with("count", count);
+                case OBSOLETE -> Message.of("janitor.obsolete").with("count", count);
                 case EXPIRED -> Message.of("janitor.expired").with("count", count);
             };
         }
@@ -78,6 +83,19 @@ final class Sweep {
     /** How much was removed, of a kind. */
     long removed(Kind kind) {
         return counts.getOrDefault(kind, 0L);
+    }
+
+    /** Keeps the events and claims of a change for the reply. */
+    void passOn(Claims change) {
+        committed.add(change);
+    }
+
+    Answer answer() {
+        Answer answer = Answer.done(inWords());
+        for (Claims change : committed) {
+            answer = answer.with(change);
+        }
+        return answer;
     }
 
     /** One line for people. */

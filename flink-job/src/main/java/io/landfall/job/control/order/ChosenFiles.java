@@ -1,18 +1,19 @@
 package io.landfall.job.control.order;
 
 import io.landfall.contract.command.Argument;
-import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
-import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.version.KnownFile;
+import io.landfall.job.landing.version.KnownFiles;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,9 +21,9 @@ import java.util.Optional;
  *
  * @param dataset declared
  * @param fileId one file
- * @param from first day on which its newest generation was last changed (UTC), the day in its paths
+ * @param from first day on which a version was last changed (UTC), the day in its paths
  * @param to last day
- * @param contract identity of the contract that its newest sealed generation was made under
+ * @param contract identity of the contract that the rows of a version were made under
  * @param older whether that contract must be another one than now
  * @param withFailed whether a generation that failed or waits counts like a sealed one for this
  */
@@ -89,23 +90,25 @@ public record ChosenFiles(
         return Message.of("common.words").with("words", words);
     }
 
+    /** A file, and those of its active versions that are meant. */
+    public record Chosen(KnownFile file, List<Version> versions) {}
+
     /**
      * Finds them.
      *
-     * @return file ids, sorted; those with a ledger entry only
      * @throws RefusedException if there are more than {@link #MOST}
      */
-    public List<String> find(FileHistory generations, JobContracts contracts) throws IOException, RefusedException {
-        if (fileId.isPresent()) {
-            return List.of(fileId.get());
-        }
-        Map<String, Integer> newest =
-                days() ? generations.newestClosed(dataset, first(), last()) : generations.newestClosed(dataset);
+    public List<Chosen> find(KnownFiles files, JobContracts contracts) throws IOException, RefusedException {
         String now = contracts.of(dataset).orElseThrow().sha256();
-        List<String> found = new ArrayList<>();
-        for (Map.Entry<String, Integer> file : newest.entrySet()) {
-            if (isChosen(generations, file.getKey(), file.getValue(), now)) {
-                found.add(file.getKey());
+        List<Chosen> found = new ArrayList<>();
+        for (KnownFile file : files.all(dataset, fileId)) {
+            List<Version> versions = (takesUnstored() ? file.active() : file.accepted())
+                    .stream()
+                            .filter(version ->
+                                    fits(version.modified(), version.stored().contract(), now))
+                            .toList();
+            if (!versions.isEmpty() || isChosenWithoutRows(files, file, now)) {
+                found.add(new Chosen(file, versions));
             }
             if (found.size() > MOST) {
                 throw new RefusedException(
@@ -115,32 +118,31 @@ public record ChosenFiles(
         return found;
     }
 
-    private boolean isChosen(FileHistory generations, String id, int newest, String contractNow) throws IOException {
-        if (days()) {
-            Optional<LedgerEntry> entry = generations.entry(new FileRef(dataset, id, newest, ""));
-            LocalDate day = entry.map(LedgerEntry::modified)
-                    .map(time -> LocalDate.ofInstant(time, ZoneOffset.UTC))
-                    .orElse(LocalDate.MIN);
-            boolean isOut = entry.filter(of -> of.status() == Status.CORRECTION || of.status() == Status.WITHDRAWN)
-                    .isPresent();
-            if (isOut || day.isBefore(first()) || day.isAfter(last())) {
-                return false;
-            }
+    private boolean byContract() {
+        return older || contract.isPresent();
+    }
+
+    private boolean takesUnstored() {
+        return withFailed || !byContract();
+    }
+
+    private boolean isChosenWithoutRows(KnownFiles files, KnownFile file, String contractNow) throws IOException {
+        boolean isCandidate = file.isUnread()
+                ? takesUnstored()
+                : !byContract() && (file.status() == FileStatus.COPY || file.status() == FileStatus.EXPIRED);
+        if (!isCandidate) {
+            return false;
         }
-        if (contract.isEmpty() && !older) {
-            return true;
-        }
-        for (int generation = newest; generation >= 1; generation--) {
-            Optional<LedgerEntry> entry = generations.entry(new FileRef(dataset, id, generation, ""));
-            if (entry.filter(of -> of.status().decides() || (withFailed && of.status() == Status.FAILED))
-                    .isPresent()) {
-                if (entry.get().status() == Status.WITHDRAWN) {
-                    return false;
-                }
-                String made = entry.get().contractSha256();
-                return older ? !made.equals(contractNow) : contract.get().equals(made);
-            }
-        }
-        return false;
+        LedgerEntry newest = files.entry(file.place().file());
+        return fits(newest.modified(), newest.contractSha256(), contractNow);
+    }
+
+    private boolean fits(Instant modified, String made, String contractNow) {
+        LocalDate day = LocalDate.ofInstant(modified, ZoneOffset.UTC);
+        return !day.isBefore(first())
+                && !day.isAfter(last())
+                && (older
+                        ? !made.equals(contractNow)
+                        : contract.map(made::equals).orElse(true));
     }
 }

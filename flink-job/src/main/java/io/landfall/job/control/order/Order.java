@@ -61,6 +61,11 @@ public record Order(String id, String verb, Map<String, String> arguments, Strin
         return contracts.of(dataset(contracts)).orElseThrow().sha256();
     }
 
+    /** Who asked, for a change or a ledger entry. */
+    public String person() {
+        return shortened(requestedBy);
+    }
+
     /** Whether a switch is on. */
     public boolean isOn(Argument<Boolean> argument) {
         return find(argument).orElse(false);

@@ -5,10 +5,12 @@ import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.answer.LastingAnswers.Alias;
 import io.landfall.contract.answer.LastingAnswers.Lasting;
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.contract.sender.Senders;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
@@ -19,9 +21,9 @@ import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.control.order.Words;
 import io.landfall.job.landing.CommandLog;
-import io.landfall.job.landing.claim.ReprocessFile;
 import io.landfall.job.landing.claim.ReprocessFile.Terms;
-import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.version.KnownFile;
+import io.landfall.job.landing.version.KnownFiles;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -32,13 +34,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** {@code answer}: starts the next generation of the files that wait with a question, with the answer in its claim. */
+/** {@code answer}: starts the next generation of the files that wait with a question, with the answer in its claim. A doubt is {@linkplain AnswerDoubt answered by a change}. */
 public final class AnswerQuestion implements Handler {
     private final JobContracts contracts;
     private final Hdfs hdfs;
-    private final FileHistory history;
+    private final KnownFiles known;
     private final CommandLog commands;
-    private final ReprocessFile reprocess;
+    private final AnswerDoubt doubts;
     private final KeepAnswers kept;
     private final ClaimEach each;
     private final Clock clock;
@@ -46,9 +48,9 @@ public final class AnswerQuestion implements Handler {
     public AnswerQuestion(JobContracts contracts, Hdfs hdfs, KeepAnswers kept, ClaimEach each, Clock clock) {
         this.contracts = contracts;
         this.hdfs = hdfs;
-        this.history = new FileHistory(hdfs);
+        this.known = new KnownFiles(hdfs);
         this.commands = new CommandLog(hdfs);
-        this.reprocess = new ReprocessFile(hdfs);
+        this.doubts = new AnswerDoubt(hdfs, kept, clock);
         this.kept = kept;
         this.each = each;
         this.clock = clock;
@@ -59,12 +61,12 @@ public final class AnswerQuestion implements Handler {
 
     /** The files that a lasting answer holds for: those of a sender, or else those of a folder. */
     private record Scope(String folder, Optional<String> sender) {
-        static Scope of(LedgerEntry entry) {
+        static Scope of(LedgerEntry entry, Senders senders) {
             return new Scope(
                     entry.sender().isPresent()
                             ? ""
                             : LastingAnswers.folderOf(entry.file().name()),
-                    entry.sender());
+                    entry.sender().map(senders::idOf));
         }
     }
 
@@ -72,6 +74,9 @@ public final class AnswerQuestion implements Handler {
     public Answer carryOut(Order order) throws IOException, RefusedException {
         String dataset = order.dataset(contracts);
         Optional<Plan> before = commands.read(order.id(), "plan", Plan.class);
+        if (before.isEmpty() && doubts.takes(order)) {
+            return doubts.answer(order, contracts.of(dataset).orElseThrow());
+        }
         Plan plan =
                 before.isPresent() ? before.get() : commands.keep(order.id(), "plan", plan(order, dataset), Plan.class);
         kept.add(order, plan.lasting());
@@ -87,18 +92,16 @@ public final class AnswerQuestion implements Handler {
                     lasting.forFile(waiting.file().name()),
                     false);
         };
-        ClaimEach.Claimed claimed =
-                each.claim(dataset, plan.files(), file -> reprocess.claimAfter(file, order.id(), terms));
-        return claimed.answer(inWords(plan, claimed.claims().size()));
+        ClaimEach.Claimed claimed = each.again(order, plan.files(), terms);
+        return claimed.answer(inWords(
+                plan,
+                contracts.of(dataset).orElseThrow().senders(),
+                claimed.claims().size()));
     }
 
     private Plan plan(Order order, String dataset) throws IOException, RefusedException {
         Optional<String> fileId = order.find(Argument.FILE_ID);
-        List<LedgerEntry> waiting = answerable(
-                order,
-                fileId.isPresent()
-                        ? history.of(dataset, fileId.get()).newest().stream().toList()
-                        : hdfs.ledger().waiting(dataset));
+        List<LedgerEntry> waiting = answerable(order, asking(dataset, fileId));
         Question question = waiting.get(0).question().orElseThrow();
         Question.Choice choice =
                 Choices.find(question, order.required(Argument.CHOICE)).orElseThrow();
@@ -111,13 +114,13 @@ public final class AnswerQuestion implements Handler {
         Optional<Alias> alias = question.alias(choice.value())
                 .map(header -> new Alias(
                         question.subject(), header.replaceAll("(?U)\\s+", " ").strip()));
+        Senders senders = contracts.of(dataset).orElseThrow().senders();
         Function<LedgerEntry, Scope> scope =
-                entry -> alias.isPresent() ? new Scope("", Optional.empty()) : Scope.of(entry);
+                entry -> alias.isPresent() ? new Scope("", Optional.empty()) : Scope.of(entry, senders);
         List<Scope> scopes = waiting.stream().map(scope).distinct().toList();
         Message label =
                 Message.of("answer.given").with("question", question.text()).with("choice", choice.label());
-        List<LedgerEntry> all =
-                fileId.isPresent() ? answerable(order, hdfs.ledger().waiting(dataset)) : waiting;
+        List<LedgerEntry> all = fileId.isPresent() ? answerable(order, asking(dataset, Optional.empty())) : waiting;
         return new Plan(
                 files(all.stream().filter(entry -> scopes.contains(scope.apply(entry)))),
                 choice.value(),
@@ -133,6 +136,17 @@ public final class AnswerQuestion implements Handler {
                                 clock.instant(),
                                 one.sender()))
                         .toList());
+    }
+
+    /** The newest entries of the files that wait. */
+    private List<LedgerEntry> asking(String dataset, Optional<String> fileId) throws IOException {
+        List<LedgerEntry> entries = new ArrayList<>();
+        for (KnownFile file : known.all(dataset, fileId)) {
+            if (file.status() == FileStatus.WAITS) {
+                entries.add(known.entry(file.place().file()));
+            }
+        }
+        return entries;
     }
 
     /** Further files go on waiting, and the same answer can be given again for them. */
@@ -165,12 +179,14 @@ public final class AnswerQuestion implements Handler {
         return offering;
     }
 
-    private Message inWords(Plan plan, int files) throws IOException {
+    private Message inWords(Plan plan, Senders senders, int files) throws IOException {
         List<Message> words = new ArrayList<>();
         if (plan.choice().equals(Question.REFUSE)) {
             words.add(Message.of("answer.refused").with("files", files));
             for (FileRef file : plan.files()) {
-                if (history.sealedBefore(file).isPresent()) {
+                if (known.of(file.dataset(), file.fileId())
+                        .flatMap(KnownFile::current)
+                        .isPresent()) {
                     words.add(Message.of("answer.earlier-rows").with("file", file.name()));
                 }
             }
@@ -187,6 +203,7 @@ public final class AnswerQuestion implements Handler {
                     .or(() -> plan.lasting()
                             .get(0)
                             .sender()
+                            .map(senders::nameOf)
                             .map(name -> Message.of("sender.lasting").with("sender", name)))
                     .orElse(Message.of("answer.lasting")));
         }

@@ -3,10 +3,11 @@ package io.landfall.job.control.questions;
 import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.answer.LastingAnswers.Lasting;
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.internal.answer.LastingDoubts;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.sender.Senders;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
@@ -15,10 +16,10 @@ import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.CommandLog;
-import io.landfall.job.landing.claim.ReprocessFile;
 import io.landfall.job.landing.claim.ReprocessFile.Terms;
-import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.version.KnownFiles;
 import java.io.IOException;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * {@code reopen}: takes answers back and reads their files again, so that these ask again. For one file, the lasting
@@ -35,21 +37,21 @@ public final class ReopenQuestion implements Handler {
     private final JobContracts contracts;
     private final Hdfs hdfs;
     private final CommandLog commands;
-    private final ReprocessFile reprocess;
+    private final AnswerDoubt doubts;
     private final KeepAnswers kept;
     private final ClaimEach each;
 
-    public ReopenQuestion(JobContracts contracts, Hdfs hdfs, KeepAnswers kept, ClaimEach each) {
+    public ReopenQuestion(JobContracts contracts, Hdfs hdfs, KeepAnswers kept, ClaimEach each, Clock clock) {
         this.contracts = contracts;
         this.hdfs = hdfs;
         this.commands = new CommandLog(hdfs);
-        this.reprocess = new ReprocessFile(hdfs);
+        this.doubts = new AnswerDoubt(hdfs, kept, clock);
         this.kept = kept;
         this.each = each;
     }
 
     /** What a command means. It is kept first, so that it is the same whenever the command is carried out again. */
-    private record Plan(List<FileRef> files, List<String> questions, List<Lasting> lasting) {
+    private record Plan(List<FileRef> files, List<String> questions, List<Lasting> lasting, long change) {
 
         Map<String, String> othersOf(Map<String, String> answers) {
             Map<String, String> others = new TreeMap<>(answers);
@@ -64,21 +66,27 @@ public final class ReopenQuestion implements Handler {
         Optional<Plan> before = commands.read(order.id(), "plan", Plan.class);
         Plan plan =
                 before.isPresent() ? before.get() : commands.keep(order.id(), "plan", plan(order, dataset), Plan.class);
+        if (plan.change() > 0) {
+            return doubts.takeBack(order, plan.change());
+        }
         kept.remove(order, plan.lasting());
         String contract = order.latestContract(contracts);
         LastingAnswers lasting = LastingAnswers.read(hdfs, dataset);
+        Senders senders = contracts.of(dataset).orElseThrow().senders();
         Function<LedgerEntry, Terms> terms = entry -> new Terms(
                 contract,
                 entry.corrections(),
                 plan.othersOf(entry.allAnswers()),
                 plan.othersOf(
-                        LastingAnswers.forSender(lasting.forFile(entry.file().name()), entry.sender())),
+                        LastingAnswers.forSender(lasting.forFile(entry.file().name()), entry.sender(), senders)),
                 false);
-        ClaimEach.Claimed claimed =
-                each.claim(dataset, plan.files(), file -> reprocess.claimAfter(file, order.id(), terms));
+        ClaimEach.Claimed claimed = each.again(order, plan.files(), terms);
         List<Message> words = new ArrayList<>();
         for (String pattern : new LastingAnswers(plan.lasting()).patterns()) {
             words.add(Message.of("command.include.undone").with("pattern", pattern));
+        }
+        if (plan.questions().stream().anyMatch(LastingDoubts::isDoubt)) {
+            words.add(Message.of("answer.no-longer-lasting"));
         }
         if (words.isEmpty()) {
             words.add(
@@ -97,29 +105,33 @@ public final class ReopenQuestion implements Handler {
         if (fileId.isEmpty() && order.find(Argument.QUESTION).isEmpty()) {
             throw new RefusedException(Message.of("answer.which"));
         }
-        Optional<LedgerEntry> named = fileId.isPresent()
-                ? new FileHistory(hdfs).of(dataset, fileId.get()).newest()
-                : Optional.empty();
-        Map<String, String> own = named.map(LedgerEntry::allAnswers).orElse(Map.of());
+        KnownFiles known = new KnownFiles(hdfs);
+        Predicate<LedgerEntry> isAnswered = entry -> !entry.allAnswers().isEmpty();
+        List<LedgerEntry> named =
+                fileId.isPresent() ? known.sources(dataset, fileId, version -> true, isAnswered) : List.of();
+        Map<String, String> own =
+                named.isEmpty() ? Map.of() : named.get(named.size() - 1).allAnswers();
         List<String> questions = order.find(Argument.QUESTION).map(List::of).orElse(List.copyOf(own.keySet()));
         // Files of other senders may rightly have another answer than the named one.
         BiPredicate<String, String> isMeant = (question, choice) ->
                 questions.contains(question) && (fileId.isEmpty() || choice.equals(own.get(question)));
         boolean all = fileId.isEmpty() || order.isOn(Argument.ALL_FILES);
-        List<FileRef> files = (all ? hdfs.ledger().answered(dataset).stream() : named.stream())
-                .filter(entry -> entry.status() != Status.DUPLICATE)
-                .filter(entry -> entry.allAnswers().entrySet().stream()
-                        .anyMatch(answer -> isMeant.test(answer.getKey(), answer.getValue())))
-                .map(LedgerEntry::file)
-                .toList();
+        List<FileRef> files = (all ? known.sources(dataset, Optional.empty(), version -> true, isAnswered) : named)
+                .stream()
+                        .filter(entry -> entry.allAnswers().entrySet().stream()
+                                .anyMatch(answer -> isMeant.test(answer.getKey(), answer.getValue())))
+                        .map(LedgerEntry::file)
+                        .toList();
         List<Lasting> lasting = LastingAnswers.read(hdfs, dataset).answers().stream()
                 .filter(answer -> isMeant.test(answer.question(), answer.choice())
                         && (all || answer.alias().isPresent()))
                 .toList();
-        if (files.isEmpty() && lasting.isEmpty()) {
+        boolean isAboutReading = !files.isEmpty() || !lasting.isEmpty();
+        long change = isAboutReading ? 0 : doubts.lastAnswer(order);
+        if (!isAboutReading && change == 0) {
             throw new RefusedException(Message.of("answer.none-given").with("dataset", dataset));
         }
-        return new Plan(files, questions, lasting);
+        return new Plan(files, questions, lasting, change);
     }
 
     @Override

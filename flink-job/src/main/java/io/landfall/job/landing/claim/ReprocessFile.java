@@ -90,7 +90,7 @@ public final class ReprocessFile {
 
         private final Message coded;
 
-        NotPossibleException(Message message) {
+        public NotPossibleException(Message message) {
             super(message.english());
             this.coded = message;
         }
@@ -116,19 +116,55 @@ public final class ReprocessFile {
     /** Claims a generation at the path of a version that reads it again. One command may claim several versions of a path. */
     public Claim claimVersion(Version version, String commandId, Function<LedgerEntry, Terms> terms)
             throws IOException, NotPossibleException {
-        FileRef stored = version.stored().file();
-        Source kept = known -> history.entry(stored)
-                .filter(entry -> entry.raw().isPresent())
-                .orElseThrow(() ->
-                        new NotPossibleException(Message.of("reprocess.erased").with("file", version.name())));
         Optional<Claim> before = commands.read(commandId, version.id(), Claim.class);
         return before.isPresent()
                 ? before.get()
                 : commands.keep(
                         commandId,
                         version.id(),
-                        reserve(stored.dataset(), version.path(), version.id(), commandId, kept, terms),
+                        reserveVersion(version, commandId, Optional.empty(), () -> {}, terms),
                         Claim.class);
+    }
+
+    /** What must hold once it is known that nothing else works on a path. */
+    public interface Precondition {
+        void require() throws IOException, NotPossibleException;
+    }
+
+    /**
+     * The same without a receipt.
+     *
+     * @param previous what the command has just claimed at that path; it saves reading all generations once more
+     */
+    public Claim reserveVersion(
+            Version version,
+            String commandId,
+            Optional<Claim> previous,
+            Precondition check,
+            Function<LedgerEntry, Terms> terms)
+            throws IOException, NotPossibleException {
+        LedgerEntry source = history.entry(version.stored().file())
+                .filter(entry -> entry.raw().isPresent())
+                .orElseThrow(() ->
+                        new NotPossibleException(Message.of("reprocess.erased").with("file", version.name())));
+        if (previous.isPresent()) {
+            check.require();
+            FileRef last = previous.get().files().get(0).file();
+            Claim next = claim(
+                    new FileRef(last.dataset(), last.fileId(), last.generation() + 1, last.name()),
+                    source,
+                    terms.apply(source),
+                    version.id(),
+                    commandId);
+            if (take(next)) {
+                return next;
+            }
+        }
+        Source checked = known -> {
+            check.require();
+            return source;
+        };
+        return reserve(source.file().dataset(), version.path(), version.id(), commandId, checked, terms);
     }
 
     /** Claims the generation after the newest one of a file, whatever became of that; see {@link #claim}. */
@@ -145,23 +181,6 @@ public final class ReprocessFile {
     public Claim claimAfter(FileRef file, String commandId, Function<LedgerEntry, Terms> terms)
             throws IOException, NotPossibleException {
         return claim(file.dataset(), file.fileId(), commandId, known -> still(file, known.newest()), terms);
-    }
-
-    /** Claims a generation that differs from one that can be corrected only in its corrections; see {@link #claim}. */
-    public Claim claimCorrected(FileRef file, String commandId, KeptCompanion corrections)
-            throws IOException, NotPossibleException {
-        Source counting = known -> {
-            if (known.newest().flatMap(LedgerEntry::question).isPresent()) {
-                throw new NotPossibleException(Message.of("answer.first").with("file", file.name()));
-            }
-            return still(
-                    file,
-                    known.correctable()
-                            .filter(entry -> entry.file().equals(file))
-                            .or(known::newestSealed));
-        };
-        return claim(
-                file.dataset(), file.fileId(), commandId, counting, entry -> Terms.of(entry, Optional.of(corrections)));
     }
 
     private static LedgerEntry still(FileRef file, Optional<LedgerEntry> now) throws NotPossibleException {
@@ -223,13 +242,21 @@ public final class ReprocessFile {
 
             FileRef next = new FileRef(dataset, fileId, known.next(), name);
             Claim claim = claim(next, source, terms.apply(source), version, commandId);
-            if (hdfs.writeNew(Layout.claim(claim.unit()), Json.bytes(claim))) {
-                if (history.entry(claim.files().get(0).file()).isEmpty()) {
-                    return claim;
-                }
-                hdfs.delete(Layout.claim(claim.unit())); // claimed and closed by others since the look
+            if (take(claim)) {
+                return claim;
             }
         }
+    }
+
+    private boolean take(Claim claim) throws IOException {
+        if (!hdfs.writeNew(Layout.claim(claim.unit()), Json.bytes(claim))) {
+            return false;
+        }
+        if (history.entry(claim.files().get(0).file()).isEmpty()) {
+            return true;
+        }
+        hdfs.delete(Layout.claim(claim.unit())); // claimed and closed by others since the look
+        return false;
     }
 
     private List<Claim> ownClaims(FileRef file, List<Integer> open, String commandId) throws IOException {

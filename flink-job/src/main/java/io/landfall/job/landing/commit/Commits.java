@@ -8,14 +8,20 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.history.Step;
+import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.version.OutdatedRows;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The only writer of histories. A process keeps the state of each dataset, and works on it under a lock; between processes, the
@@ -78,7 +84,15 @@ public final class Commits {
 
     /** Commits the files of a unit, unless it has its ledger file. The entries that are written follow the verdicts. */
     public Committed seal(ClosedUnit unit) throws IOException {
-        return locked(unit.unit().dataset(), transaction -> transaction.seal(unit));
+        String dataset = unit.unit().dataset();
+        Committed sealed = locked(dataset, transaction -> transaction.seal(unit));
+        // The contract may have changed while these files were on their way.
+        Set<String> overtaken = unit.entries().stream()
+                .filter(entry -> entry.status() == LedgerEntry.Status.SEALED
+                        && !entry.contractSha256().equals(sealed.change().contract()))
+                .map(entry -> entry.file().fileId())
+                .collect(Collectors.toSet());
+        return overtaken.isEmpty() ? sealed : withOutdatedRows(dataset, sealed, overtaken::contains);
     }
 
     /** The same for a caller that can't land claims. What the ledger lacks is left to {@link #catchUp}. */
@@ -88,7 +102,19 @@ public final class Commits {
 
     /** Takes up the contract in force, and completes what a lost process has left. */
     public Committed catchUp(String dataset) throws IOException {
-        return locked(dataset, Transaction::catchUp);
+        return withOutdatedRows(dataset, locked(dataset, Transaction::catchUp), path -> true);
+    }
+
+    /** Claims outside of the lock, since there may be thousands. */
+    private Committed withOutdatedRows(String dataset, Committed done, Predicate<String> paths) throws IOException {
+        if (read(dataset, DatasetState::number) == 0) {
+            return done;
+        }
+        DatasetContract contract =
+                locked(dataset, transaction -> of(dataset).writer().comparing().contract());
+        List<Claim> claims = new ArrayList<>(done.claims());
+        claims.addAll(new OutdatedRows(hdfs, this).claim(contract, paths));
+        return new Committed(done.change(), done.events(), claims);
     }
 
     /** Has the next use look for ledger entries without a change, as the first use in a process does. */

@@ -10,8 +10,6 @@ import io.landfall.job.landing.Claim;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -107,23 +105,6 @@ public final class FileHistory {
         /** The entry by which the file's rows count. */
         public Optional<LedgerEntry> newestSealed() {
             return deciding().filter(entry -> entry.status() == Status.SEALED);
-        }
-
-        /** The generation whose rejected rows can be corrected: the newest if it failed for their number, or else the one that counts. */
-        public Optional<LedgerEntry> correctable() {
-            return newest().filter(entry -> entry.failure()
-                            .filter(failure -> failure.reason().equals("too-many-rejected"))
-                            .isPresent())
-                    .or(this::newestSealed);
-        }
-
-        /** Whether a generation has the same records as an entry, under the same numbers. */
-        public boolean hasSameRecords(long generation, LedgerEntry entry) {
-            return closed.stream()
-                    .anyMatch(other -> other.file().generation() == generation
-                            && other.sha256().equals(entry.sha256())
-                            && other.layout().equals(entry.layout())
-                            && other.rows().read() == entry.rows().read());
         }
     }
 
@@ -285,21 +266,6 @@ public final class FileHistory {
         return newest(dataset, units(Layout.ledger(dataset)), units(Layout.ledgerOfMany(dataset)));
     }
 
-    /** The same of files of which a generation lies under one of these days, both inclusive. */
-    public Map<String, Integer> newestClosed(String dataset, LocalDate from, LocalDate to) throws IOException {
-        Set<String> landed = new HashSet<>();
-        for (Hdfs.Child day : hdfs.list(Layout.RAW + "/" + dataset)) {
-            Optional<LocalDate> date = date(day.name());
-            if (date.isPresent() && !date.get().isBefore(from) && !date.get().isAfter(to)) {
-                landed.addAll(units(day.path()));
-            }
-        }
-        Map<String, Integer> newest = newest(dataset, units(Layout.ledger(dataset)), landed);
-        Set<String> files = new HashSet<>(newest(dataset, landed, landed).keySet());
-        newest.keySet().retainAll(files);
-        return newest;
-    }
-
     /** Ids of units that things in a folder are named after. */
     private Set<String> units(String folder) throws IOException {
         Set<String> units = new HashSet<>();
@@ -329,13 +295,5 @@ public final class FileHistory {
             }
         }
         return newest;
-    }
-
-    private static Optional<LocalDate> date(String name) {
-        try {
-            return Optional.of(LocalDate.parse(name));
-        } catch (DateTimeParseException e) {
-            return Optional.empty(); // no folder of ours
-        }
     }
 }

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -12,16 +16,20 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.contract.store.ApplyContracts;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.job.config.JobContracts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,6 +48,9 @@ class ExpireFilesTest {
     @BeforeEach
     void connects() throws IOException {
         hdfs = Hdfs.connect(root.toUri().toString().replaceAll("/+$", ""));
+        hdfs.write(HistoryLayout.IN_FORCE, new byte[0]);
+        new ApplyContracts(hdfs, Clock.systemUTC())
+                .apply(List.of(new ContractReader.Document("readings.odcs.yaml", document())), "test");
     }
 
     @Test
@@ -69,6 +80,37 @@ class ExpireFilesTest {
                 .as("not processed yet")
                 .isTrue();
         assertThat(counting()).containsExactly("young.csv");
+        Change expiry = new History(hdfs, "readings").change(2).orElseThrow();
+        assertThat(expiry.cause().kind()).isEqualTo(Change.Kind.EXPIRY);
+        assertThat(expiry.versions()).extracting(Version::name).containsExactly("old.csv");
+    }
+
+    @Test
+    void keepsTheRowsOfAWithdrawnFileForItsUndo() throws IOException {
+        UnitRef old = sealed("old.csv", 40);
+        FileRef next = new FileRef("readings", old.file().fileId(), 2, "old.csv");
+        hdfs.write(
+                Layout.ledger(UnitRef.of(next)),
+                Ledger.lines(List.of(LedgerEntry.of(UnitRef.of(next), next)
+                        .withdrawn()
+                        .time(LedgerEntry.SEALED, NOW)
+                        .build())));
+
+        new ExpireFiles(hdfs).expire(contract(), NOW, new Sweep(false));
+
+        assertThat(exists(Layout.curated(old, DAY, 0))).isTrue();
+        assertThat(exists(Layout.quarantine(old, DAY, 0))).isFalse();
+    }
+
+    @Test
+    void removesStagedLedgerFilesOnceTheyAreOld() throws IOException {
+        write("history/readings/staged/7-old.jsonl", 2);
+        write("history/readings/staged/7-new.jsonl", 0);
+
+        new Janitor(hdfs, new JobContracts(() -> hdfs), Duration.ofDays(7), Clock.fixed(NOW, ZoneOffset.UTC))
+                .sweep(Duration.ofDays(1), false);
+
+        assertThat(hdfs.names("history/readings/staged")).containsExactly("7-new.jsonl");
     }
 
     @Test
@@ -99,7 +141,11 @@ class ExpireFilesTest {
     }
 
     private static DatasetContract contract() {
-        return ContractReader.read("readings.odcs.yaml", """
+        return ContractReader.read("readings.odcs.yaml", document());
+    }
+
+    private static byte[] document() {
+        return """
                 apiVersion: v3.1.0
                 kind: DataContract
                 id: readings
@@ -111,7 +157,7 @@ class ExpireFilesTest {
                   - name: rows
                     properties:
                       - {name: value, logicalType: number}
-                """.getBytes(StandardCharsets.UTF_8));
+                """.getBytes(StandardCharsets.UTF_8);
     }
 
     private List<String> counting() throws IOException {
