@@ -60,7 +60,9 @@ class SeriesChecksTest {
     static void startsTheJob() throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         for (String dataset : List.of("sizes", "typed", "typed-old", "dated")) {
-            String series = dataset.equals("dated") ? "{kind: snapshots, date: file, dateColumn: day}" : "additions";
+            String series = dataset.equals("dated")
+                    ? "{kind: snapshots, date: file, dateColumn: day}"
+                    : "{kind: additions, date: rows}";
             Files.writeString(
                     datasets.resolve(dataset + ".odcs.yaml"),
                     CONTRACT.formatted(
@@ -83,6 +85,10 @@ class SeriesChecksTest {
         assertThat(month("sizes", "2024-04", 5, "").question().map(Question::kind))
                 .contains(Question.Kind.UNUSUAL);
         assertThat(Unusual.of(month("sizes", "2025-05", 50, ""))).hasSize(1);
+        assertThat(send("sizes", "undated.csv", "day,amount\n,5\n,6\n")
+                        .failure()
+                        .map(LedgerEntry.Failure::reason))
+                .contains("no-date");
         assertThat(rows("sizes")).isEqualTo(4 * 15);
 
         answer(cents, Unusual.FINE);

@@ -77,6 +77,9 @@ public record ContractDraft(String yaml, DatasetContract contract, List<Contract
     private String documentWith(Map<String, Object> series) {
         ContractEditor editor = new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
         Edits.apply(List.of(Edit.of("", Attribute.SERIES, series)), editor);
+        if ("snapshots".equals(series.get("kind"))) {
+            Edits.apply(List.of(Edit.of("", Attribute.SUMS, "")), editor); // stocks and balances add up within a date
+        }
         return new String(editor.document(), StandardCharsets.UTF_8);
     }
 

@@ -82,4 +82,15 @@ class DraftSeriesTest {
         assertThat(Reading.draft(days("a.csv", 10, 15, 500)).withoutSeries().yaml())
                 .doesNotContain("series", "additions");
     }
+
+    @Test
+    void addsUpTheStockWithinASnapshot() throws IOException {
+        assertThat(Reading.draft(
+                                items("2025-07-14.csv", "Товар,Остаток", "", 20),
+                                items("2025-07-15.csv", "Товар,Остаток", "", 12))
+                        .contract()
+                        .overview()
+                        .sums())
+                .containsExactly("ostatok");
+    }
 }

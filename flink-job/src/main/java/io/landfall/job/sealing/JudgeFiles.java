@@ -2,14 +2,17 @@ package io.landfall.job.sealing;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PreprocessStep;
+import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.date.FileDates;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
+import io.landfall.engine.history.rows.RowSummary;
 import io.landfall.engine.layout.Findings;
 import io.landfall.engine.manifest.Corrections;
 import io.landfall.engine.manifest.LandedFile;
@@ -143,7 +146,8 @@ final class JudgeFiles {
                 .map(JudgeFiles::unbalanced)
                 .or(result::failure);
         if (failure.isEmpty()) {
-            failure = question.or(() -> FileLimits.problem(contract.fileRules(), entry.rows(), result.firstRejects()));
+            failure = question.or(() -> FileLimits.problem(contract.fileRules(), entry.rows(), result.firstRejects()))
+                    .or(() -> undated(contract, result));
         }
         if (failure.isPresent()) {
             fail(entry, failure.get(), file, result.ranges(), footers);
@@ -170,6 +174,17 @@ final class JudgeFiles {
             }
         }
         return true;
+    }
+
+    private static Optional<Failure> undated(DatasetContract contract, FileResult result) {
+        return contract.series()
+                .filter(series -> series.date() == SeriesRules.DateSource.ROWS
+                        && result.summary().filter(RowSummary::lacksDates).isPresent())
+                .flatMap(series -> contract.overview().time())
+                .map(time -> new Failure(
+                        "sealing",
+                        FileDates.REASON,
+                        Message.of("date.no-rows").with("column", contract.titleOf(time))));
     }
 
     private static Failure unbalanced(Message problem) {

@@ -2,8 +2,11 @@ package io.landfall.job.unusual;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules.UnusualFile;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
@@ -22,30 +25,34 @@ import io.landfall.engine.unusual.Figures;
 import io.landfall.engine.unusual.GrossReasons;
 import io.landfall.engine.unusual.Profile;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.job.landing.commit.Commits;
 import io.landfall.job.landing.history.FileHistory;
 import io.landfall.job.unusual.ComparisonLog.Compared;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds what is unusual about the files of a unit. Not safe for several threads. */
 public final class FindUnusual {
     private static final String STAGE = "sealing";
 
-    private final Hdfs hdfs;
+    private final Commits commits;
     private final FileHistory history;
     private final ComparisonLog log;
     private final PinnedContracts contracts;
 
     /** Compares with the files on this file system. */
     public FindUnusual(Hdfs hdfs) {
-        this.hdfs = hdfs;
+        this.commits = Commits.of(hdfs);
         this.history = new FileHistory(hdfs);
         this.log = new ComparisonLog(hdfs);
         this.contracts = new PinnedContracts(hdfs);
@@ -140,16 +147,16 @@ public final class FindUnusual {
     private Compared compare(
             Manifest manifest, DatasetContract contract, List<Candidate> files, Collection<Compared> known)
             throws IOException {
-        // Called many times for each file, always with the same instances.
-        IdentityHashMap<FileRef, Boolean> counting = new IdentityHashMap<>();
-        Baseline baseline = new Baseline(file -> {
-            Boolean counts = counting.get(file);
-            if (counts == null) {
-                counts = !hasEnded(file);
-                counting.put(file, counts);
-            }
-            return counts;
-        });
+        // Asked many times for each file, always with the same instances.
+        Set<FileRef> ended = Collections.newSetFromMap(new IdentityHashMap<>());
+        ended.addAll(commits.read(
+                contract.dataset(),
+                state -> known.stream()
+                        .flatMap(unit -> unit.usual().stream())
+                        .map(Profile::file)
+                        .filter(file -> hasEnded(state, file))
+                        .toList()));
+        Baseline baseline = new Baseline(file -> !ended.contains(file));
         known.stream()
                 .flatMap(unit -> unit.usual().stream())
                 .map(file -> file.underTodaysName(contract.senders()))
@@ -168,7 +175,6 @@ public final class FindUnusual {
             if (found.isEmpty() || !Unusual.isReason(found.get(0))) {
                 usual.add(profile);
                 baseline.add(profile);
-                counting.put(profile.file(), true);
             }
         }
         return new Compared(manifest.landedAt(), notes, usual);
@@ -217,21 +223,33 @@ public final class FindUnusual {
 
     /** The entry by which rows of the same content count. */
     private Optional<LedgerEntry> storedBefore(LandedFile file) throws IOException {
-        return file.file().generation() == 1
-                ? Optional.empty()
-                : history.of(file.file().dataset(), file.file().fileId())
-                        .newestSealed()
-                        .filter(entry -> entry.sha256().equals(file.sha256())
-                                && entry.rows().stored() > 0);
+        if (file.file().generation() == 1) {
+            return Optional.empty();
+        }
+        Optional<FileRef> stored = commits.read(
+                file.file().dataset(),
+                state -> accepted(state, file.file())
+                        .filter(rows -> rows.sha256().equals(file.sha256()) && rows.rows() > 0)
+                        .map(Version.Stored::file)
+                        .findFirst());
+        return stored.isPresent() ? history.entry(stored.get()) : Optional.empty();
     }
 
-    /** Whether a newer generation has withdrawn or replaced this one. It costs one look if there is none. */
-    private boolean hasEnded(FileRef file) throws IOException {
-        FileRef next = new FileRef(file.dataset(), file.fileId(), file.generation() + 1, file.name());
-        return hdfs.exists(Layout.ledger(UnitRef.of(next)))
-                && (history.entry(next)
-                                .filter(entry -> entry.status().decides())
-                                .isPresent()
-                        || hasEnded(next));
+    /** A generation that is being sealed has not ended, nor has one whose rows later files of its series displace. */
+    private static boolean hasEnded(DatasetState state, FileRef file) {
+        return state.place(file.fileId())
+                        .filter(place -> place.file().generation() >= file.generation())
+                        .isPresent()
+                && accepted(state, file).noneMatch(rows -> rows.file().equals(file));
+    }
+
+    /** The rows of the accepted versions that are or were at the path of a file. */
+    private static Stream<Version.Stored> accepted(DatasetState state, FileRef file) {
+        Stream<Version> renamed = Stream.concat(
+                        Stream.of(file.key()), state.place(file.fileId()).map(Place::version).stream())
+                .flatMap(id -> state.version(id).stream());
+        return Stream.concat(renamed, state.versionsAt(file.fileId()).stream())
+                .filter(version -> version.status() == Decision.Status.ACCEPTED)
+                .map(Version::stored);
     }
 }

@@ -41,7 +41,11 @@ public record RowSummary(String contract, List<Month> months, Optional<Keys> key
     public record Delivery(List<Long> hashes, Bounds times) {
         Delivery plus(Delivery other) {
             return new Delivery(
-                    Stream.concat(hashes.stream(), other.hashes.stream()).distinct().sorted().limit(MANY).toList(),
+                    Stream.concat(hashes.stream(), other.hashes.stream())
+                            .distinct()
+                            .sorted()
+                            .limit(MANY)
+                            .toList(),
                     times.plus(other.times));
         }
     }
@@ -74,5 +78,10 @@ public record RowSummary(String contract, List<Month> months, Optional<Keys> key
 
     boolean hasUndatedRows() {
         return months.stream().anyMatch(month -> month.times().last() == Micros.NONE);
+    }
+
+    /** Whether there are rows, and none has a date. */
+    public boolean lacksDates() {
+        return rows() > 0 && times().equals(Bounds.NONE);
     }
 }
