@@ -84,8 +84,8 @@
               @elseif(file.isGone())
                 <div class="remedies senders"><button class="danger" data-post="/files/${file.file().key()}/withdraw" data-ask="${texts.get("withdraw.why")}">${texts.get("withdraw")}</button></div>
               @endif</td>
-            <td class="number" data-label="${texts.get("stored")}">${file.rows().read() > 0 ? texts.number(file.rows().stored()) : ""}</td>
-            <td class="number" data-label="${texts.get("rejected")}">${file.rows().quarantined() > 0 ? texts.number(file.rows().quarantined()) : ""}</td>
+            <td class="number" data-label="${texts.get("stored")}">${file.counts() && file.rows().read() > 0 ? texts.number(file.rows().stored()) : ""}</td>
+            <td class="number" data-label="${texts.get("rejected")}">${file.counts() && file.rows().quarantined() > 0 ? texts.number(file.rows().quarantined()) : ""}</td>
             <td>@if(file.since().isPresent())<time datetime="${texts.iso(file.since().get())}">${texts.iso(file.since().get())}</time>@endif</td>
           </tr>
         @endfor

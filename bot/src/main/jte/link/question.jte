@@ -12,7 +12,8 @@
     !{Question.Choice choice = question.choices().get(place);}
     <div class="answer">
       @template.choiceRows(texts = texts, choice = choice, isDifference = question.kind() == Question.Kind.REPLACES)
-      <button class="sentence${choice.value().equals(Question.REFUSE) ? " danger" : ""}" name="choice" value="${asked.choice(place)}">${texts.said(choice.label())}@if(asked.isDoubt() && place == 0) <b>(${texts.get("version.recommended")})</b>@endif</button>
+      <button class="sentence${choice.value().equals(Question.REFUSE) ? " danger" : ""}" name="choice" value="${asked.choice(place)}">${texts.said(asked.answer(place))}</button>
+      @if(asked.isDoubt())<small><bdi>${texts.said(asked.effect(place))}</bdi>@if(place == 0) · <b>${texts.get("version.recommended")}</b>@endif</small>@endif
     </div>
   @endfor
   <p class="problem" role="alert"></p>

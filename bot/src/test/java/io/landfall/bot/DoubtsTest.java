@@ -2,6 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Version;
@@ -52,13 +53,17 @@ class DoubtsTest {
         assertThat(get(page))
                 .contains(EFFECT, "18 rows removed", "recommended", "A-17", UPDATE + "-lasting")
                 .doesNotContain("refuse.aaaaaaaaaaaa-lasting");
-        assertThat(offices.overview()).contains("Update those rows From now on " + EFFECT);
+        assertThat(offices.overview()).contains("Update those rows " + EFFECT, "recommended From now on");
         assertThat(get(link)).contains(EFFECT, "A-17", UPDATE).doesNotContain("lasting");
         assertThat(offices.lone.messenger.shown)
                 .anySatisfy(text -> assertThat(text).contains(EFFECT, "recommended", "A-17"));
 
         offices.ask("POST", page + "/answer/" + UPDATE + "-lasting", "");
-        offices.ask("POST", link + page + "/answer", "choice=add.aaaaaaaaaaaa");
+        assertThat(offices.ask("POST", link + page + "/answer", "choice=add.aaaaaaaaaaaa")
+                        .body())
+                .as("not the reply of the job")
+                .isEqualTo(Texts.in("en").get("link.working"));
+        offices.ask("POST", page + "/answer/0-file", ""); // as in release 1.1
         files.change(ScriptedFiles.doubting(second, first, "bbbbbbbbbbbb"));
         assertThat(offices.ask("POST", page + "/answer/" + UPDATE, "").body()).contains("has changed");
         assertThat(offices.ask("POST", link + page + "/answer", "choice=" + UPDATE)
@@ -88,7 +93,16 @@ class DoubtsTest {
                                 "question",
                                 question,
                                 "choice",
-                                "add"));
+                                "add"),
+                        Map.of(
+                                "dataset",
+                                Offices.DATASET,
+                                "fileId",
+                                second.path(),
+                                "question",
+                                question,
+                                "choice",
+                                "replace"));
     }
 
     @Test

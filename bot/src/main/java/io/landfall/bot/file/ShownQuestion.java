@@ -116,9 +116,18 @@ public record ShownQuestion(FileState first, List<FileRef> files, long count, bo
         });
     }
 
-    /** The answer that {@link #choice} names so. */
+    /** The answer that {@link #choice} names so. For a doubt, a number keeps the meaning that it had in release 1.1. */
     public Optional<Question.Choice> chosen(String name) {
         List<Question.Choice> choices = question().choices();
+        List<String> numbered = question().kind() == Question.Kind.REPLACES
+                ? List.of("replace", "add", Question.REFUSE)
+                : List.of(Question.REFUSE, "store");
+        if (isDoubt() && name.matches("[0-9]")) {
+            return numbered.stream()
+                    .skip(Integer.parseInt(name))
+                    .findFirst()
+                    .flatMap(value -> Choices.find(question(), value));
+        }
         return IntStream.range(0, choices.size())
                 .filter(place -> choice(place).equals(name))
                 .mapToObj(choices::get)

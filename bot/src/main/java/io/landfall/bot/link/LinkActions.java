@@ -97,9 +97,19 @@ public final class LinkActions implements WebFeature {
                         HttpStatus.CONTENT_TOO_LARGE,
                         visit.texts().get("link.long-changes"));
             } else {
-                commands.answer(visit.context(), request.get());
+                send(visit, request.get());
             }
         });
+    }
+
+    /** The reply to an answer has its effect or the next question, which may concern rows of others by now. */
+    private void send(Visit visit, Request request) throws IOException, InterruptedException {
+        commands.answer(visit.context(), request);
+        if (request.verb() == Verb.ANSWER) {
+            visit.context()
+                    .result(visit.texts()
+                            .get(visit.context().status() == HttpStatus.OK ? "link.working" : "link.outdated"));
+        }
     }
 
     private void sendWorkbook(Visit visit) throws IOException, InterruptedException {

@@ -158,9 +158,7 @@ public final class LinkPage implements WebFeature {
 
     /** An answer to a doubt may change the state of a generation without bringing a new one. */
     private static boolean isUnchanged(OwnFile own, @Nullable String after) {
-        return own.view().file().key().equals(after)
-                && own.view().known().doubt().isEmpty()
-                && (own.question().isPresent() || LinkView.hasRejects(own.view()));
+        return own.view().file().key().equals(after) && (own.question().isPresent() || LinkView.hasRejects(own.view()));
     }
 
     private Shown result(Visit visit, OwnFile own) throws IOException, InterruptedException {

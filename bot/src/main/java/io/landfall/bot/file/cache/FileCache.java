@@ -41,6 +41,9 @@ public final class FileCache implements EventReaction {
     /** After so many paths the other datasets have their turn. */
     private static final int MAX_AT_ONCE = 200;
 
+    /** A damaged entry must not hold up other files, and an outage must not flood the log. */
+    private static final int MAX_FAILURES = 3;
+
     private final Database database;
     private final Histories histories;
     private final LedgerFiles hdfs;
@@ -123,6 +126,7 @@ public final class FileCache implements EventReaction {
                 throw e;
             }
         }
+        int failures = 0;
         for (int done = 0; done < MAX_AT_ONCE; done++) {
             Optional<String> path = paths.take();
             if (path.isEmpty()) {
@@ -133,8 +137,10 @@ public final class FileCache implements EventReaction {
                 updatePath(dataset, path.get());
             } catch (IOException | RuntimeException e) {
                 paths.fail(path.get());
-                throw new IllegalStateException(
-                        "the state of file " + path.get() + " of " + dataset + " can't be shown now", e);
+                LOG.warn("file {} of {} can't be brought up to date; trying again later", path.get(), dataset, e);
+                if (++failures >= MAX_FAILURES) {
+                    return false;
+                }
             }
         }
         return true;

@@ -1,7 +1,6 @@
 package io.landfall.bot.file.cache;
 
 import io.landfall.bot.file.Verdict;
-import io.landfall.bot.file.Verdict.Entry;
 import io.landfall.bot.file.Verdict.Kept;
 import io.landfall.bot.file.Verdict.Other;
 import io.landfall.bot.file.Verdict.Role;
@@ -79,7 +78,7 @@ record PathState(Place place, FileStatus status, Optional<Other> held, List<Kept
     }
 
     /** The verdicts for the generations that have these entries. */
-    NavigableMap<Integer, Verdict> verdicts(NavigableMap<Integer, Entry> entries) {
+    NavigableMap<Integer, Verdict> verdicts(NavigableMap<Integer, Verdict.Entry> entries) {
         Map<Integer, Kept> shown = new HashMap<>();
         versions.forEach(kept -> shown.merge(
                 generation(kept.version(), entries), kept, (one, other) -> other.rows() > one.rows() ? other : one));
@@ -92,8 +91,8 @@ record PathState(Place place, FileStatus status, Optional<Other> held, List<Kept
         NavigableMap<Integer, Verdict> verdicts = new TreeMap<>();
         int next = current;
         boolean hasLaterEnd = false;
-        for (Map.Entry<Integer, Entry> each : entries.descendingMap().entrySet()) {
-            Entry entry = each.getValue();
+        for (Map.Entry<Integer, Verdict.Entry> each : entries.descendingMap().entrySet()) {
+            Verdict.Entry entry = each.getValue();
             Kept kept = shown.get(each.getKey());
             hasLaterEnd |= entry.outcome() == Place.Outcome.WITHDRAWN;
             Verdict verdict;
@@ -111,7 +110,7 @@ record PathState(Place place, FileStatus status, Optional<Other> held, List<Kept
     }
 
     /** The one that made the rows of a version, or else the one that brought it here from another path. */
-    private int generation(Version version, NavigableMap<Integer, Entry> entries) {
+    private int generation(Version version, NavigableMap<Integer, Verdict.Entry> entries) {
         FileRef made = version.stored().file();
         return made.fileId().equals(version.path())
                 ? made.generation()
@@ -125,7 +124,7 @@ record PathState(Place place, FileStatus status, Optional<Other> held, List<Kept
                         .orElse(place.file().generation());
     }
 
-    private Verdict ofVersion(Kept kept, Entry entry, Role role, NavigableMap<Integer, Entry> entries) {
+    private Verdict ofVersion(Kept kept, Verdict.Entry entry, Role role, NavigableMap<Integer, Verdict.Entry> entries) {
         Optional<Integer> edit = versions.stream()
                 .map(Kept::version)
                 .filter(other -> other.id().equals(kept.version().decision().successor()))
@@ -141,14 +140,14 @@ record PathState(Place place, FileStatus status, Optional<Other> held, List<Kept
                 place.gone() && kept.rows() > 0);
     }
 
-    private Verdict ofPlace(Entry entry) {
+    private Verdict ofPlace(Verdict.Entry entry) {
         boolean namesOther = Set.of(FileStatus.COPY, FileStatus.COPY_OF_WITHDRAWN, FileStatus.RENAMED)
                 .contains(status);
         return new Verdict(status, Role.CURRENT, entry, Optional.empty(), held.filter(any -> namesOther), 0, false);
     }
 
     /** The ledger ends a file in the same way for an undo, so the version of these bytes decides if there is one. */
-    private boolean isWithdrawn(Entry entry, boolean hasLaterEnd) {
+    private boolean isWithdrawn(Verdict.Entry entry, boolean hasLaterEnd) {
         return versions.stream()
                 .filter(kept -> kept.version().stored().sha256().equals(entry.sha256()))
                 .findFirst()
@@ -157,7 +156,7 @@ record PathState(Place place, FileStatus status, Optional<Other> held, List<Kept
     }
 
     /** The state knows nothing of a generation that is neither the newest one nor has a version's rows. */
-    private Verdict ofPast(Entry entry, int next, boolean isWithdrawn) {
+    private Verdict ofPast(Verdict.Entry entry, int next, boolean isWithdrawn) {
         Optional<Other> renamed = Optional.ofNullable(moved.get(entry.sha256()));
         boolean isRecord = entry.outcome() == Place.Outcome.ASKS
                 || entry.status() == LedgerEntry.Status.DUPLICATE

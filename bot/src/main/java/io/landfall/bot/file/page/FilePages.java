@@ -106,8 +106,10 @@ public final class FilePages implements WebFeature {
         Optional<Request> request = AnswerButton.request(state(context), action);
         if (request.isPresent()) {
             commands.answer(context, request.get());
-        } else {
+        } else if (action.contains(".")) { // of a doubt
             context.status(HttpStatus.CONFLICT).result(Pages.texts(context).get("version.outdated"));
+        } else {
+            throw new NotFoundResponse(action);
         }
     }
 

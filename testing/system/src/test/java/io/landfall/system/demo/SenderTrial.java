@@ -144,7 +144,7 @@ final class SenderTrial {
         browser.await(".outcome.asking");
         assertThat(browser.driver().getPageSource()).doesNotContain("office-1", "апрель.csv", "/answer");
         assertThat(Orders.ask("GET", page.resolve("/questions"), "").body())
-                .contains("This file is from office-2, but 6 rows have the same key");
+                .contains("has the keys of 6 rows of another sender");
         assertThat(new PublishedRows(shared.cluster())
                         .ask("SELECT concat_ws(' ', count(*), sum(amount)) FROM linked_orders"))
                 .endsWith("\n9 4502.25\n");
