@@ -19,6 +19,7 @@ import java.util.Optional;
     @JsonSubTypes.Type(value = ArrivalNotice.UnknownFile.class, name = "unknown"),
     @JsonSubTypes.Type(value = ArrivalNotice.WaitingFile.class, name = "waiting"),
     @JsonSubTypes.Type(value = ArrivalNotice.ContractsSeen.class, name = "contracts"),
+    @JsonSubTypes.Type(value = ArrivalNotice.FolderListed.class, name = "folder"),
     @JsonSubTypes.Type(value = ArrivalNotice.MountSeen.class, name = "mount")
 })
 public sealed interface ArrivalNotice extends Serializable {
@@ -175,6 +176,19 @@ public sealed interface ArrivalNotice extends Serializable {
     /** A hint that a large file has appeared or changed, and will be a {@link SettledFile} if it stays as it is. */
     record SettlingFile(String dataset, String contract, String name, long bytes, Instant modified)
             implements ArrivalNotice {
+        @Override
+        public String about() {
+            return dataset;
+        }
+    }
+
+    /**
+     * A hint to compare a dataset's folder with its history. It names no file, so a replay can't mark one that is back.
+     *
+     * @param contract SHA-256 of the contract in force
+     * @param hasSentinel whether the inbox has its sentinel file while it is mounted
+     */
+    record FolderListed(String dataset, String contract, boolean hasSentinel) implements ArrivalNotice {
         @Override
         public String about() {
             return dataset;

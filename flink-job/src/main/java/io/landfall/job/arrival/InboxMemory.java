@@ -43,9 +43,16 @@ final class InboxMemory {
         folders.computeIfAbsent(folder, any -> new KnownFileTable()).beginScan();
     }
 
-    /** Removes the files that a complete scan of a folder did not find. */
-    synchronized void forgetUnseen(String folder) {
+    /** Removes the files that a complete scan of a folder did not find; returns whether there were any. */
+    synchronized boolean forgetUnseen(String folder) {
+        int before = of(folder).size();
         of(folder).forgetUnseen();
+        return of(folder).size() < before;
+    }
+
+    /** Adds a notice before those that wait. */
+    synchronized void addFirst(ArrivalNotice notice) {
+        notices.addFirst(notice);
     }
 
     /** See {@link KnownFileTable#see}. */

@@ -64,6 +64,7 @@ public final class InboxSource
                 new InboxWatch.Names(settings.inbox(), settings.sentinel()),
                 rules,
                 memory,
+                new PresenceSchedule(new HistoriesInForce(settings.hdfs())),
                 new InboxScan.Patience(settings.settle(), settings.waitLimit(), SteadyTime::now),
                 clock,
                 state.sentinelSeen());

@@ -1,5 +1,6 @@
 package io.landfall.job.arrival;
 
+import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.event.EventData.MountState;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.inspection.ChecksumFile;
@@ -35,6 +36,7 @@ final class InboxWatch {
     private volatile Map<String, FolderRules> rules = Map.of();
     private final InboxMemory memory;
     private final Patience patience;
+    private final PresenceSchedule presence;
     private final Clock clock;
     private volatile boolean sentinelSeen;
     private volatile long lastAnswerMillis;
@@ -54,6 +56,7 @@ final class InboxWatch {
             Names names,
             Supplier<List<FolderRules>> current,
             InboxMemory memory,
+            PresenceSchedule presence,
             Patience patience,
             Clock clock,
             boolean sentinelSeen) {
@@ -62,6 +65,7 @@ final class InboxWatch {
         this.current = current;
         this.memory = memory;
         this.patience = patience;
+        this.presence = presence;
         this.clock = clock;
         this.sentinelSeen = sentinelSeen;
         this.lastAnswerMillis = clock.millis();
@@ -215,9 +219,19 @@ final class InboxWatch {
         }
         Mount mount = look();
         if (mount.state() == MountState.LIVE) {
-            complete.forEach(memory::forgetUnseen);
+            complete.forEach(folder -> listedCompletely(folder, scan.now()));
         }
         return mount;
+    }
+
+    private void listedCompletely(String folder, long nowMillis) {
+        boolean filesLeft = memory.forgetUnseen(folder);
+        FolderRules of = rules.get(folder);
+        if (of != null
+                && presence.isDue(folder, filesLeft && of.arrival().after() == ArrivalRules.After.KEEP, nowMillis)) {
+            memory.addFirst(new ArrivalNotice.FolderListed(
+                    folder, of.contract(), sentinelSeen && !names.sentinel().isEmpty()));
+        }
     }
 
     /** Scans a folder without a contract. Each of its files is reported once. */

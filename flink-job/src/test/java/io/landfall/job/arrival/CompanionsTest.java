@@ -93,6 +93,7 @@ class CompanionsTest {
                         full.get() ? FolderRules.Space.DATASET_FULL : FolderRules.Space.ENOUGH,
                         false)),
                 memory,
+                new PresenceSchedule(() -> false),
                 new InboxScan.Patience(Duration.ofSeconds(10), Duration.ofHours(1), clock),
                 clock,
                 false);

@@ -174,6 +174,7 @@ class InboxEnumeratorTest {
                 new InboxWatch.Names(InboxWatchDriver.PATH, ".landfall-inbox"),
                 () -> RULES,
                 memory,
+                new PresenceSchedule(() -> false),
                 new Patience(Duration.ofSeconds(10), Duration.ofHours(1), clock),
                 clock,
                 state.sentinelSeen());

@@ -26,6 +26,7 @@ final class InboxWatchDriver {
                 new InboxWatch.Names(PATH, ".landfall-inbox"),
                 () -> folders,
                 memory,
+                new PresenceSchedule(() -> false),
                 new Patience(Duration.ofSeconds(10), Duration.ofHours(1), clock),
                 clock,
                 sentinelSeen);

@@ -45,8 +45,15 @@ class InboxWatchTest {
         List<FolderRules> rules =
                 List.of(FolderRulesBuilder.of("climate", "*.csv").folder());
         InboxScan.Patience patience = new InboxScan.Patience(Duration.ofSeconds(10), Duration.ofHours(1), timer);
-        InboxWatch watch =
-                new InboxWatch(inbox, new InboxWatch.Names("/inbox", ""), () -> rules, memory, patience, clock, false);
+        InboxWatch watch = new InboxWatch(
+                inbox,
+                new InboxWatch.Names("/inbox", ""),
+                () -> rules,
+                memory,
+                new PresenceSchedule(() -> false),
+                patience,
+                clock,
+                false);
         inbox.put("climate/a.csv", "hello", CHANGED);
         watch.scan();
 

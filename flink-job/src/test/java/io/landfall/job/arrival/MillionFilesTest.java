@@ -140,6 +140,7 @@ class MillionFilesTest {
                 new InboxWatch.Names(InboxWatchDriver.PATH, ".landfall-inbox"),
                 () -> rules,
                 memory,
+                new PresenceSchedule(() -> false),
                 new Patience(Duration.ofSeconds(10), Duration.ofHours(1), clock),
                 clock,
                 true);

@@ -17,6 +17,7 @@ import io.landfall.job.landing.history.FileHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -149,30 +150,55 @@ final class ClaimFiles {
 
     private Claim alone(SettledFile settled, LastingAnswers answers) throws IOException {
         String fileId = history.idOf(settled.dataset(), settled.name());
-        for (int generation = 1; ; generation++) {
+        PathGenerations earlier = new PathGenerations(settled);
+        int generation = 1;
+        while (true) {
             FileRef file = new FileRef(settled.dataset(), fileId, generation, settled.name());
             ClaimedFile claimed = ClaimedFile.of(file, settled, answers);
-            Optional<Claim> open = history.openUnit(file);
-            Optional<LedgerEntry> closed = history.entry(file);
-            if (closed.isPresent()) {
-                if (ClaimedFile.isVersion(settled, closed.get())) {
-                    UnitRef unit = new UnitRef(file.dataset(), closed.get().unit());
-                    return Claim.of(unit, List.of(claimed), settled.contract());
+            if (addIfTaken(settled, claimed, earlier)) {
+                generation++;
+                continue;
+            }
+            Optional<Claim> known = earlier.known();
+            if (known.isPresent()) {
+                return known.get();
+            }
+            Claim claim = Claim.of(claimed, settled.contract());
+            if (hdfs.writeNew(Layout.claim(claim.unit()), Json.bytes(claim))) {
+                if (history.entry(file).isEmpty()) {
+                    return claim;
                 }
-            } else if (open.isPresent()) {
-                if (open.get().find(file).filter(of -> of.isVersion(settled)).isPresent()) {
-                    return open.get();
-                }
-            } else {
-                Claim own = own(Claim.of(claimed, settled.contract()));
-                boolean isMine = own.reprocess().isEmpty()
-                        && own.find(file).filter(of -> of.isVersion(settled)).isPresent();
-                if (isMine && history.entry(file).isEmpty()) {
-                    return own;
-                }
-                generation -= isMine ? 1 : 0; // it was sealed between the two looks: look at this generation again
+                hdfs.delete(Layout.claim(claim.unit())); // a command claimed and closed it meanwhile
             }
         }
+    }
+
+    /** Adds a generation that is claimed or closed; returns whether it is. */
+    private boolean addIfTaken(SettledFile settled, ClaimedFile claimed, PathGenerations earlier) throws IOException {
+        FileRef file = claimed.file();
+        // The queue first: an entry is written before its file leaves the queue.
+        Optional<Claim> open = history.openUnit(file);
+        boolean isClaimedAlone = open.isEmpty() && hdfs.exists(Layout.claim(UnitRef.of(file)));
+        Optional<LedgerEntry> closed = history.entry(file);
+        if (closed.isPresent()) {
+            LedgerEntry entry = closed.get();
+            Claim claim = Claim.of(new UnitRef(file.dataset(), entry.unit()), List.of(claimed), settled.contract());
+            earlier.add(
+                    entry.file(),
+                    entry.timings().getOrDefault(LedgerEntry.ARRIVED, Instant.EPOCH),
+                    Optional.of(claim).filter(any -> ClaimedFile.isVersion(settled, entry)));
+            return true;
+        }
+        Optional<Claim> standing =
+                isClaimedAlone ? LostFile.read(hdfs, Layout.claim(UnitRef.of(file)), Claim.class) : open;
+        if (isClaimedAlone && standing.isEmpty()) {
+            return addIfTaken(settled, claimed, earlier); // it was closed just now
+        }
+        standing.filter(claim -> claim.reprocess().isEmpty())
+                .flatMap(claim -> claim.find(file))
+                .ifPresent(its ->
+                        earlier.add(its.file(), its.arrivedAt(), standing.filter(any -> its.isVersion(settled))));
+        return standing.isPresent();
     }
 
     /** The generation that a file which waits now would get; nothing is claimed. */
