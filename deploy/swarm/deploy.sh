@@ -144,7 +144,7 @@ optional_secret TOPIC_LOGINS collect-logins
 optional_secret PROXY_PASSWORD collect-proxy
 
 # The bot is part of the stack as soon as there is a token for it.
-export HASH_TELEGRAM_TOKEN=""
+export HASH_TELEGRAM_TOKEN="" BOT_SERVICE=""
 if [ -z "${LANDFALL_TELEGRAM_TOKEN_FILE:-}" ]; then
   echo "no bot: LANDFALL_TELEGRAM_TOKEN_FILE in deploy/.env names no file with its token" >&2
   parts=("${parts[@]/bot/}")
@@ -152,6 +152,7 @@ else
   LANDFALL_TELEGRAM_TOKEN_FILE=$(from_root "$LANDFALL_TELEGRAM_TOKEN_FILE")
   [ -r "$LANDFALL_TELEGRAM_TOKEN_FILE" ] || fail "LANDFALL_TELEGRAM_TOKEN_FILE=$LANDFALL_TELEGRAM_TOKEN_FILE can't be read"
   HASH_TELEGRAM_TOKEN=$(hash_of "$LANDFALL_TELEGRAM_TOKEN_FILE")
+  BOT_SERVICE=,bot
   optional_secret PROXY_PASSWORD bot-proxy
 fi
 

@@ -12,6 +12,7 @@ services:
       - --webhdfs=http://namenode:9870
       - --hdfs=hdfs://namenode:8020/landfall
       - --kafka=kafka:9092
+      - --services=report,publish,collect${BOT_SERVICE:-}
       - --parallelism=${LANDFALL_PARALLELISM:-4}
     deploy:
       endpoint_mode: dnsrr

@@ -75,6 +75,21 @@ remove_torn_files() { # remove_torn_files DATANODE
   hdfs fsck / -delete >/dev/null 2>&1 || true
   say "$(wc -l <"$list") files had no block left and were removed; $list names them"
   forget_torn_data "$list"
+  archive_torn_histories "$list"
+}
+
+# A history that lacks a change or names a lost unit can't be followed. The job makes a new one from the ledger.
+archive_torn_histories() { # archive_torn_histories LIST
+  local dataset datasets archive
+  archive="/landfall/archive/$(basename "$1" .txt)"
+  mapfile -t datasets < <(sed -nE 's#^/landfall/(raw|curated|quarantine|ledger)/([^/]+)/(many/|[0-9-]+/)?u?[0-9a-f]{16}.*#\2#p
+    s#^/landfall/history/([^/]+)/changes/[0-9]+/[0-9]+\.json$#\1#p' "$1" | sort -u)
+  for dataset in "${datasets[@]}"; do
+    hdfs dfs -test -d "/landfall/history/$dataset" 2>/dev/null || continue
+    { hdfs dfs -mkdir -p "$archive" && hdfs dfs -mv "/landfall/history/$dataset" "$archive"; } >/dev/null 2>&1 ||
+      fail "HDFS can't move the history of $dataset to $archive"
+    say "the history of $dataset begins anew, and the old one is in $archive; check its totals, and answer its amber files again"
+  done
 }
 
 # What lost its raw copy or a part must not count as stored: without its ledger entry it is taken from the inbox again.

@@ -21,6 +21,7 @@ import io.landfall.bot.worker.Backoff;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.internal.upgrade.UpgradeNotes;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.Settings;
 import java.io.IOException;
@@ -70,6 +71,7 @@ public final class BotMain {
     private static void run(BotSettings settings, Clock clock, ShutdownSignal shutdown)
             throws InterruptedException, TokenRefusedException {
         WebHdfsFiles hdfs = WebHdfsFiles.at(settings.webHdfs(), settings.hdfs());
+        UpgradeNotes.start("bot", hdfs.hdfs());
         DatabaseCopies copies = new DatabaseCopies(hdfs.hdfs(), clock);
         try (TelegramApi api = new TelegramApi(
                         settings.token(), settings.api(), new OutboxDocuments(settings.outbox()), hdfs);

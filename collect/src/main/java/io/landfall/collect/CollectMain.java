@@ -11,6 +11,7 @@ import io.landfall.collect.topic.RunWindow;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.internal.upgrade.UpgradeNotes;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.liveness.Heartbeat;
 import io.landfall.contract.settings.InvalidSettingsException;
@@ -86,6 +87,7 @@ public final class CollectMain {
                             new Brokers(
                                     settings.text(Setting.KAFKA), Set.copyOf(settings.list(Setting.API_HOSTS)), logins),
                             new AtomicInteger()));
+            UpgradeNotes.start("collect", collector.files.hdfs());
             Heartbeat.start(List.of(Thread.currentThread()));
             LOG.info("collector: ready");
             collector.run();

@@ -2,6 +2,7 @@ package io.landfall.publish;
 
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.internal.upgrade.UpgradeNotes;
 import io.landfall.contract.liveness.Heartbeat;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.InvalidSettingsException;
@@ -38,7 +39,9 @@ public final class PublishMain {
     @SuppressWarnings("SystemOut") // the one clear line for the person who started it
     public static void main(String[] arguments) throws JMException {
         try {
-            List<Thread> threads = threads(Settings.of(System.getenv()));
+            Settings settings = Settings.of(System.getenv());
+            List<Thread> threads = threads(settings);
+            UpgradeNotes.start("publish", hdfs(settings));
             threads.forEach(Thread::start);
             Heartbeat.start(threads);
         } catch (InvalidSettingsException e) {

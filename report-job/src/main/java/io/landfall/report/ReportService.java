@@ -1,5 +1,6 @@
 package io.landfall.report;
 
+import io.landfall.contract.internal.upgrade.UpgradeNotes;
 import io.landfall.contract.liveness.Heartbeat;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.Setting;
@@ -74,6 +75,7 @@ public final class ReportService {
                 job) {
             WarmUpReport warmUp = new WarmUpReport(spark, settings.uri(Setting.HDFS), settings.path(Setting.REPORTS));
             warmUp.startSpark();
+            startUpgradeNotes(settings.uri(Setting.HDFS));
             // After Spark's start, so that a stop does not wait for it.
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(service, ended), "stop"));
             if (LibreOffice.installed().isEmpty()) {
@@ -90,6 +92,15 @@ public final class ReportService {
         } finally {
             ended.countDown();
         }
+    }
+
+    private static void startUpgradeNotes(URI root) {
+        UpgradeNotes.start(
+                "report",
+                path -> FileSystem.get(root, HADOOP).exists(new Path(root + "/" + path)),
+                path -> FileSystem.get(root, HADOOP)
+                        .create(new Path(root + "/" + path))
+                        .close());
     }
 
     static SharedSparkSession spark(Settings settings) {

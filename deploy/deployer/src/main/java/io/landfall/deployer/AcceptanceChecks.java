@@ -120,4 +120,17 @@ final class AcceptanceChecks {
         }
         return new Verdict.Open();
     }
+
+    /** Whether the job runs and has completed a checkpoint; asks for one if not. */
+    boolean hasCheckpoint(JobControl job) throws IOException, InterruptedException {
+        Optional<String> id = job.current().map(FlinkRest.Job::id);
+        if (id.isEmpty() || !job.runs()) {
+            return false;
+        }
+        if (flink.checkpoints(id.get()) > 0) {
+            return true;
+        }
+        flink.triggerCheckpoint(id.get(), RequestIds.of(id.get(), "upgrade"));
+        return false;
+    }
 }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -88,6 +89,15 @@ public final class DeployerMain implements Callable<Integer> {
             description = "An external user of the broker, who may use the topics with data.")
     private @Nullable String kafkaUser;
 
+    @Option(
+            names = "--services",
+            split = ",",
+            defaultValue = "report,publish,collect,bot",
+            paramLabel = "name",
+            description =
+                    "The services that must run this release before an upgrade is finished (default: ${DEFAULT-VALUE}).")
+    private List<String> services = new ArrayList<>();
+
     private String lastProblem = "";
 
     /** Runs until it is ended. */
@@ -134,6 +144,7 @@ public final class DeployerMain implements Callable<Integer> {
                 new DeploymentSteps(rest, job, releases, acceptance, hdfs, parallelism, clock),
                 job,
                 new LegacyMigration(rest, files),
+                new UpgradeGate(files, releases::keepsHistory, () -> acceptance.hasCheckpoint(job), services),
                 new SavepointCleanup(files),
                 client,
                 parallelism,

@@ -43,6 +43,7 @@ final class DeployerService {
     private final DeploymentSteps steps;
     private final JobControl job;
     private final LegacyMigration migration;
+    private final UpgradeGate upgrade;
     private final SavepointCleanup savepoints;
     private final DailyCleanup dailyCleanup;
     private final DeployerKafkaClient client;
@@ -65,6 +66,7 @@ final class DeployerService {
             DeploymentSteps steps,
             JobControl job,
             LegacyMigration migration,
+            UpgradeGate upgrade,
             SavepointCleanup savepoints,
             DeployerKafkaClient client,
             int parallelism,
@@ -76,6 +78,7 @@ final class DeployerService {
         this.steps = steps;
         this.job = job;
         this.migration = migration;
+        this.upgrade = upgrade;
         this.savepoints = savepoints;
         this.dailyCleanup = new DailyCleanup(client);
         this.client = client;
@@ -107,6 +110,9 @@ final class DeployerService {
             advance(last.orElseThrow());
         } else {
             keepRunning();
+            if (log.last().isPresent()) {
+                upgrade.advance(log.last().orElseThrow().result().release(), clock.instant());
+            }
             dailyCleanup.requestIfDue(clock.instant());
             idle = true;
         }
@@ -163,6 +169,7 @@ final class DeployerService {
         try {
             Deployment step =
                     requests.read(event, verb.get(), command, last.get().result(), log.behind(0), clock.instant());
+            upgrade.check(step.wanted().release());
             log.add(step);
             LOG.info("{}", describe(step));
         } catch (InvalidRequestException e) {
@@ -175,6 +182,7 @@ final class DeployerService {
             return;
         }
         DeployedRelease wanted = releaseToRun();
+        upgrade.beforeStart();
         if (job.start(releases.fetch(wanted.release()).jar(), wanted.arguments())) {
             LOG.info("the job runs, release {}", wanted.release());
         }

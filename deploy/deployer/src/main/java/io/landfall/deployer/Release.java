@@ -31,6 +31,7 @@ import java.util.zip.ZipException;
 public record Release(String id, Path jar, List<String> stateful) {
     private static final String VERSION = "META-INF/maven/io.landfall/landfall-flink-job/pom.properties";
     private static final String STATEFUL = "META-INF/landfall/stateful-operators";
+    private static final String KEEPS_HISTORY = "META-INF/landfall/keeps-history";
     private static final Pattern JAR = Pattern.compile("landfall-flink-job-[0-9][0-9A-Za-z.]*(-SNAPSHOT)?\\.jar");
     private static final int SHORT = 12;
 
@@ -86,6 +87,13 @@ public record Release(String id, Path jar, List<String> stateful) {
             }
         }
         throw Refusal.broken("no job jar in " + folder + "; run ./landfall build");
+    }
+
+    /** Whether it keeps the histories of datasets, as releases from 1.2 on do. */
+    boolean keepsHistory() throws IOException {
+        try (JarFile file = new JarFile(jar.toFile())) {
+            return file.getEntry(KEEPS_HISTORY) != null;
+        }
     }
 
     private static InvalidRequestException notOurs(Path jar) {

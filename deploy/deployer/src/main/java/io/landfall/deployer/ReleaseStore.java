@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /** The jars that ran or may run, on HDFS, so that any deployer on any host can start each of them again. */
@@ -18,6 +20,7 @@ public final class ReleaseStore {
 
     private final WebHdfs hdfs;
     private final Path copies;
+    private final Map<String, Boolean> keepsHistory = new HashMap<>();
 
     /**
      * The releases on this HDFS.
@@ -90,6 +93,16 @@ public final class ReleaseStore {
         } catch (InvalidRequestException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /** See {@link Release#keepsHistory}. Each jar is read once. */
+    boolean keepsHistory(String id) throws IOException, InterruptedException {
+        Boolean keeps = keepsHistory.get(id);
+        if (keeps == null) {
+            keeps = fetch(id).keepsHistory();
+            keepsHistory.put(id, keeps);
+        }
+        return keeps;
     }
 
     private boolean isKept(String id) throws IOException, InterruptedException {

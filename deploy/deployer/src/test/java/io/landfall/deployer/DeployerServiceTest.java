@@ -13,6 +13,7 @@ import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.hdfs.JsonHttpClient;
 import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
@@ -21,12 +22,14 @@ import io.landfall.deployer.flink.JobControl;
 import io.landfall.deployer.hdfs.FakeWebHdfs;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
@@ -90,6 +93,29 @@ class DeployerServiceTest {
                 .hasEntrySatisfying(COMMANDS, done -> assertThat(done.offset()).isEqualTo(1));
     }
 
+    @Test
+    void refusesAReleaseWithoutHistoriesOnceTheUpgradeIsFinished() throws Exception {
+        hdfs.put(HistoryLayout.IN_FORCE, "1.0-abc");
+        hdfs.put(Layout.RELEASES + "/0.9-old/landfall-flink-job.jar", "jar");
+        StageEvent rollback = new StageEvent(
+                "back",
+                "back",
+                "/landfall/cli",
+                NOW,
+                0,
+                new Command("rollback", Map.of("release", "0.9-old"), "cli:ann"));
+
+        assertThatThrownBy(() -> roundWith(rollback)).as("there is no Flink").isInstanceOf(IOException.class);
+
+        assertThat(new DeploymentLog(hdfs.client()).read()).hasSize(1);
+        assertThat(producer.history())
+                .singleElement()
+                .satisfies(sent -> assertThat(
+                                Objects.requireNonNull(sent.value().getData()).toBytes())
+                        .asString(StandardCharsets.UTF_8)
+                        .contains("REFUSED", "0.9-old is older than 1.2"));
+    }
+
     private static StageEvent command(String id) {
         return new StageEvent(id, id, "/landfall/cli", NOW, 0, new Command("savepoint", Map.of(), "cli:ann"));
     }
@@ -133,6 +159,7 @@ class DeployerServiceTest {
                 new DeploymentSteps(flink, job, releases, gates, root, 1, clock),
                 job,
                 new LegacyMigration(flink, files),
+                new UpgradeGate(files, release -> release.equals(RUNNING.release()), () -> false, List.of()),
                 new SavepointCleanup(files),
                 client,
                 1,

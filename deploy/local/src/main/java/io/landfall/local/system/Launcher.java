@@ -7,6 +7,7 @@ import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
+import io.landfall.deployer.UpgradeGate;
 import io.landfall.deployer.flink.JobControl;
 import io.landfall.deployer.flink.StartException;
 import io.landfall.deployer.terminal.Refusal;
@@ -43,6 +44,7 @@ public final class Launcher {
     private static final List<String> CLUSTER =
             List.of("kafka", "namenode", "datanode", "jobmanager", "taskmanager", LandfallSystem.DEPLOYER);
     private static final Duration TO_RUN = Duration.ofMinutes(5);
+    private static final Duration TO_UPGRADE = Duration.ofMinutes(2);
     private static final Duration TO_END = Duration.ofSeconds(5);
 
     private final LandfallSystem system;
@@ -85,6 +87,23 @@ public final class Launcher {
         if (!system.table().isReady(LandfallSystem.SUPERVISOR)) {
             up(List.of(LandfallSystem.SUPERVISOR));
         }
+        awaitUpgrade(ran ? Duration.ZERO : TO_UPGRADE);
+    }
+
+    /** The deployer finishes an upgrade, also after this has stopped waiting. */
+    private void awaitUpgrade(Duration timeout) throws IOException, InterruptedException {
+        Optional<String> reason = UpgradeGate.unfinished(system.webHdfs());
+        if (reason.isEmpty()) {
+            return;
+        }
+        long begin = System.nanoTime();
+        while (reason.isPresent()
+                && !reason.get().equals(UpgradeGate.OLD_JOB)
+                && seconds(begin) < timeout.toSeconds()) {
+            Thread.sleep(500);
+            reason = UpgradeGate.unfinished(system.webHdfs());
+        }
+        report("upgrade", reason.map(why -> "unfinished: " + why).orElse("finished"));
     }
 
     private void warnOfChangedSettings() throws IOException {

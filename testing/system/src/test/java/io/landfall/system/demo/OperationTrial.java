@@ -58,7 +58,7 @@ final class OperationTrial {
         assertThat(backup.exitCode()).as(backup.toString()).isZero();
         try (Stream<Path> copies = Files.walk(backups)) {
             assertThat(copies.map(copy -> String.valueOf(copy.getFileName())))
-                    .contains("ledger")
+                    .contains("ledger", "history", "1.json", "history-in-force")
                     .doesNotContain("events_1", ".copy.tmp");
         }
         assertThat(cluster.command("restore", backups.toString()).err()).contains("./landfall down");

@@ -1,0 +1,70 @@
+package io.landfall.contract.internal.upgrade;
+
+import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.internal.history.HistoryLayout;
+import java.io.IOException;
+import java.time.Duration;
+
+/**
+ * Until {@link HistoryLayout#IN_FORCE} exists, each service keeps an empty file on HDFS fresh, to show that it can follow histories.
+ * The note of a service that is replaced by an earlier release grows old.
+ */
+public final class UpgradeNotes {
+    public static final String FOLDER = "control/upgrade";
+
+    /** A note counts for so long. */
+    public static final Duration VALID = Duration.ofSeconds(20);
+
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private UpgradeNotes() {}
+
+    /** Finds out whether a path below the root exists. */
+    @FunctionalInterface
+    public interface Exists {
+        boolean test(String path) throws IOException, InterruptedException;
+    }
+
+    /** Writes an empty file below the root, or replaces it. */
+    @FunctionalInterface
+    public interface Touch {
+        void write(String path) throws IOException, InterruptedException;
+    }
+
+    /** Starts a daemon thread for the service with this name. It ends when the upgrade is finished. */
+    public static void start(String service, WebHdfs hdfs) {
+        start(service, path -> hdfs.bytes(path).isPresent(), path -> hdfs.write(path, new byte[0]));
+    }
+
+    /** The same with another client of HDFS. */
+    public static void start(String service, Exists exists, Touch touch) {
+        Thread thread = new Thread(() -> run(service, exists, touch), "upgrade note");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private static void run(String service, Exists exists, Touch touch) {
+        try {
+            while (renew(service, exists, touch)) {
+                Thread.sleep(INTERVAL.toMillis());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns whether the note is still needed. */
+    private static boolean renew(String service, Exists exists, Touch touch) throws InterruptedException {
+        try {
+            if (exists.test(HistoryLayout.IN_FORCE)) {
+                return false;
+            }
+            touch.write(FOLDER + "/" + service);
+        } catch (IOException | IllegalArgumentException e) {
+            // Hadoop throws the second while the NameNode's name is unknown. The status names a service without a note.
+            System.getLogger(UpgradeNotes.class.getName())
+                    .log(System.Logger.Level.DEBUG, "HDFS does not answer; trying again", e);
+        }
+        return true;
+    }
+}
