@@ -9,11 +9,11 @@ import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.Ledger;
-import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.deployer.control.DatasetLookup;
 import io.landfall.deployer.control.FileLookup;
+import io.landfall.deployer.status.DatasetFiles;
 import io.landfall.deployer.status.Installation;
 import io.landfall.deployer.status.OpenFiles;
 import io.landfall.deployer.status.OpenQuestion;
@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,7 +82,8 @@ public final class AnswerCommand implements Callable<Integer> {
     }
 
     /** The list; lasting answers are by dataset. */
-    private record Listing(List<OpenQuestion> questions, Map<String, List<Lasting>> lasting) {}
+    private record Listing(
+            List<OpenQuestion> questions, List<OpenQuestion> doubts, Map<String, List<Lasting>> lasting) {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -104,7 +106,7 @@ public final class AnswerCommand implements Callable<Integer> {
         arguments.putAll(
                 Map.of("fileId", fileId, "question", question, "choice", choice, "lasting", lasting ? "true" : ""));
         if (!undo) {
-            arguments.putAll(chosen(open(hdfs, dataset, fileId)));
+            arguments.putAll(chosen(answerable(open(hdfs, dataset, fileId))));
         }
         arguments.values().removeIf(String::isEmpty);
         return answer.ask(context, installation, undo ? "reopen" : "answer", arguments);
@@ -125,18 +127,28 @@ public final class AnswerCommand implements Callable<Integer> {
         }
     }
 
-    private List<OpenQuestion> open(WebHdfs hdfs, String name, String fileId) throws IOException, InterruptedException {
+    /** The questions of a dataset's waiting files, and those of its amber ones. */
+    private record Open(List<OpenQuestion> questions, List<OpenQuestion> doubts) {}
+
+    private Open open(WebHdfs hdfs, String name, String fileId) throws IOException, InterruptedException {
         Set<String> underway = OpenFiles.of(hdfs, name).stream()
                 .map(OpenFiles.OpenFile::fileId)
                 .collect(Collectors.toSet());
-        List<LedgerEntry> waiting = new Ledger(new WebHdfsFiles(hdfs))
-                .waiting(name).stream()
-                        .filter(entry -> entry.file().fileId().startsWith(fileId)
-                                && !underway.contains(entry.file().fileId()))
-                        .toList();
-        return OpenQuestion.among(waiting).stream()
+        Predicate<String> meant = id -> id.startsWith(fileId) && !underway.contains(id);
+        WebHdfsFiles files = new WebHdfsFiles(hdfs);
+        DatasetFiles known = DatasetFiles.of(files, name, new Ledger(files).waiting(name));
+        return new Open(named(known.questions(meant)), named(known.doubts(meant)));
+    }
+
+    private List<OpenQuestion> named(List<OpenQuestion> all) {
+        return all.stream()
                 .filter(open -> question.isEmpty() || open.id().equals(question))
                 .toList();
+    }
+
+    /** An amber file must be named, so that a repeated command for a waiting one does not change rows that count. */
+    private List<OpenQuestion> answerable(Open open) {
+        return open.questions().isEmpty() && !(question.isEmpty() && file.isEmpty()) ? open.doubts() : open.questions();
     }
 
     /** The arguments for the one question that is meant. */
@@ -173,13 +185,16 @@ public final class AnswerCommand implements Callable<Integer> {
                         .orElse(Set.of())
                 : Set.of(dataset);
         List<OpenQuestion> questions = new ArrayList<>();
+        List<OpenQuestion> doubts = new ArrayList<>();
         Map<String, List<Lasting>> answers = new TreeMap<>();
         for (String name : names) {
-            questions.addAll(open(hdfs, name, fileId));
+            Open open = open(hdfs, name, fileId);
+            questions.addAll(open.questions());
+            doubts.addAll(open.doubts());
             answers.put(name, LastingAnswers.read(files, name).answers());
         }
         answers.values().removeIf(List::isEmpty);
-        return new Listing(questions, answers);
+        return new Listing(questions, doubts, answers);
     }
 
     private void print(Listing listing) {
@@ -194,6 +209,7 @@ public final class AnswerCommand implements Callable<Integer> {
                         : listing.questions().stream()
                                 .map(open -> String.join("\n", open.lines(terminal)))
                                 .collect(Collectors.joining("\n\n")));
+        listing.doubts().forEach(doubt -> terminal.say("\n" + String.join("\n", doubt.amberLines(terminal))));
         if (!listing.lasting().isEmpty()) {
             terminal.say("\n" + terminal.strong("From now on"));
         }

@@ -2,6 +2,8 @@ package io.landfall.cli.data;
 
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.WrongInputException;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.text.NameSpellings;
@@ -62,20 +64,20 @@ public final class RejectsCommand implements Callable<Integer> {
             throw new WrongInputException("there is no folder " + folder);
         }
         Hdfs hdfs = Hdfs.connect(context.hdfs());
-        List<LedgerEntry> stored = hdfs.ledger().counting(dataset);
+        History history = History.read(hdfs, dataset);
+        List<Version> stored = history.state().counting();
         if (stored.isEmpty()) {
             throw new WrongInputException("no file of a dataset " + dataset + " is stored");
         }
-        if (file.isPresent()
-                && stored.stream()
-                        .noneMatch(entry -> NameSpellings.same(entry.file().name(), file.get()))) {
-            throw new WrongInputException("no file " + file.get() + " of " + dataset + " is stored");
+        List<Version> named = stored.stream()
+                .filter(version -> file.isEmpty() || NameSpellings.same(version.name(), file.get()))
+                .toList();
+        if (named.isEmpty()) {
+            throw new WrongInputException("no file " + file.orElseThrow() + " of " + dataset + " is stored");
         }
         Instant since = since();
-        List<LedgerEntry> rejected = stored.stream()
+        List<LedgerEntry> rejected = history.entries(named).values().stream()
                 .filter(entry -> entry.rows().quarantined() > 0)
-                .filter(entry ->
-                        file.isEmpty() || NameSpellings.same(entry.file().name(), file.get()))
                 .filter(entry -> entry.timings()
                         .getOrDefault(LedgerEntry.ARRIVED, entry.modified())
                         .isAfter(since))

@@ -8,6 +8,7 @@ import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.deployer.control.DatasetLookup;
 import io.landfall.deployer.control.FileLookup;
+import io.landfall.deployer.status.DatasetFiles;
 import io.landfall.deployer.status.StatusPage;
 import io.landfall.deployer.status.StatusReader;
 import io.landfall.deployer.status.SystemStatus;
@@ -15,6 +16,7 @@ import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -73,7 +75,9 @@ public final class StatusCommand implements Callable<Integer> {
         if (json) {
             terminal.say(Json.pretty(entry));
         } else {
-            new StatusPage(terminal, Instant.now()).details(entry).forEach(terminal::say);
+            new StatusPage(terminal, Instant.now())
+                    .details(DatasetFiles.of(new WebHdfsFiles(hdfs), dataset, List.of(entry)), entry)
+                    .forEach(terminal::say);
         }
     }
 }

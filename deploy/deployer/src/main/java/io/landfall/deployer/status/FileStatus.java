@@ -14,6 +14,7 @@ import java.util.Optional;
  *     {@code failed}, or {@code duplicate} if its content was stored before
  * @param rows all rows, once it is sealed
  * @param message what it waits for, why it failed, why nothing of it was stored, or which file holds the same content
+ * @param current what the history of its dataset says; empty while it is on its way
  */
 public record FileStatus(
         String dataset,
@@ -22,4 +23,26 @@ public record FileStatus(
         String name,
         String stage,
         Optional<RowCounts> rows,
-        Optional<String> message) {}
+        Optional<String> message,
+        Optional<Current> current) {
+
+    /** Of a file that its dataset's history does not have yet. */
+    public FileStatus(
+            String dataset,
+            String fileId,
+            int generation,
+            String name,
+            String stage,
+            Optional<RowCounts> rows,
+            Optional<String> message) {
+        this(dataset, fileId, generation, name, stage, rows, message, Optional.empty());
+    }
+
+    /**
+     * A file in the state of its dataset.
+     *
+     * @param rows how many rows of all its versions count
+     * @param gone whether someone has taken it out of the folder
+     */
+    public record Current(io.landfall.contract.internal.history.FileStatus state, long rows, boolean gone) {}
+}

@@ -31,14 +31,14 @@ public final class LedgerReader {
 
     /** The newest generation of every file, by dataset and name. */
     public List<FileStatus> files() throws IOException, InterruptedException {
-        return files(newestEntries());
+        return files(datasets());
     }
 
-    /** The same, from the newest entries that were read before. */
-    List<FileStatus> files(List<LedgerEntry> entries) throws IOException, InterruptedException {
+    /** The same, from what was read before. */
+    List<FileStatus> files(List<DatasetFiles> datasets) throws IOException, InterruptedException {
         Map<String, FileStatus> newest = new HashMap<>();
-        for (LedgerEntry entry : entries) {
-            keep(newest, status(entry));
+        for (DatasetFiles dataset : datasets) {
+            dataset.entries().forEach(entry -> keep(newest, dataset.status(entry)));
         }
         for (String dataset : datasets(Layout.QUEUE)) {
             for (OpenFiles.OpenFile file : OpenFiles.of(hdfs, dataset)) {
@@ -66,6 +66,15 @@ public final class LedgerReader {
             entries.addAll(ledger.newest(dataset));
         }
         return entries;
+    }
+
+    /** Every dataset that has a ledger. */
+    List<DatasetFiles> datasets() throws IOException, InterruptedException {
+        List<DatasetFiles> all = new ArrayList<>();
+        for (String dataset : datasets(Layout.LEDGER)) {
+            all.add(DatasetFiles.of(new WebHdfsFiles(hdfs), dataset, ledger.newest(dataset)));
+        }
+        return all;
     }
 
     private List<String> datasets(String folder) throws IOException, InterruptedException {
@@ -130,5 +139,9 @@ public final class LedgerReader {
                             && known.stage().equals(ARRIVED));
             return isLater ? other : known;
         });
+    }
+
+    static boolean isUnderway(FileStatus file) {
+        return file.stage().equals(ARRIVED) || file.stage().equals(LANDED);
     }
 }

@@ -1,6 +1,7 @@
 package io.landfall.deployer.status;
 
 import io.landfall.contract.answer.Preview;
+import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Phrases;
@@ -29,7 +30,7 @@ public record OpenQuestion(String dataset, String id, String text, Question ques
     }
 
     /** The questions among the newest entries of files, each once. */
-    public static List<OpenQuestion> among(List<LedgerEntry> newest) {
+    static List<OpenQuestion> among(List<LedgerEntry> newest) {
         Map<String, List<LedgerEntry>> byQuestion = newest.stream()
                 .filter(entry -> entry.question().isPresent())
                 .sorted(Comparator.comparing(entry -> entry.file().name()))
@@ -53,9 +54,18 @@ public record OpenQuestion(String dataset, String id, String text, Question ques
 
     /** The question, each answer with its first rows, and the command that gives one. */
     public List<String> lines(Terminal terminal) {
+        return lines(terminal, "waiting");
+    }
+
+    /** The same for a file whose rows count meanwhile. */
+    public List<String> amberLines(Terminal terminal) {
+        return lines(terminal, "amber");
+    }
+
+    private List<String> lines(Terminal terminal, String state) {
         List<String> lines = new ArrayList<>();
         lines.add(dataset + ": " + terminal.busy(Terminal.plain(text)));
-        lines.add("  waiting: "
+        lines.add("  " + state + ": "
                 + Terminal.plain(Phrases.first(files.stream().map(FileRef::name).toList(), MAX_NAMES)
                         .english()));
         for (int i = 0; i < question.choices().size(); i++) {
@@ -65,8 +75,14 @@ public record OpenQuestion(String dataset, String id, String text, Question ques
                     .forEach(row -> lines.add("       " + terminal.dim(Terminal.plain(row))));
         }
         lines.add("  ./landfall answer " + dataset + " <number> --question " + shellWord(id)
-                + (question.kind().canLast() ? " [--from-now-on]" : ""));
+                + (canLast() ? " [--from-now-on]" : ""));
         return lines;
+    }
+
+    private boolean canLast() {
+        return question.kind().canLast()
+                || (question.kind() == Question.Kind.REPLACES
+                        && Doubt.versionOf(id).isPresent());
     }
 
     /** An id as people can copy it into a shell. */

@@ -1,5 +1,7 @@
 package io.landfall.deployer.status;
 
+import static io.landfall.contract.internal.history.FileStatus.AMBER;
+
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.FileReading;
@@ -44,15 +46,14 @@ public final class StatusPage {
         lines.add(terminal.strong("Job"));
         lines.add(job(status.job()));
         status.job().problem().ifPresent(problem -> lines.add(problem(problem)));
+        status.upgrade()
+                .ifPresent(reason ->
+                        lines.add("  " + terminal.busy("the upgrade is unfinished: " + Terminal.plain(reason))));
         lines.add("");
         lines.add(terminal.strong("Files"));
         lines.addAll(files(status.files()));
         status.paused().forEach(paused -> lines.add(paused(paused)));
-        if (!status.questions().isEmpty()) {
-            lines.add("");
-            lines.add(terminal.strong("Questions"));
-            status.questions().forEach(question -> question.lines(terminal).forEach(line -> lines.add("  " + line)));
-        }
+        lines.addAll(attention(status));
         if (!status.proposed().isEmpty()) {
             lines.add("");
             lines.add(terminal.strong("New datasets"));
@@ -70,16 +71,63 @@ public final class StatusPage {
         return lines;
     }
 
+    private List<String> attention(SystemStatus status) {
+        long waiting = status.questions().stream()
+                .flatMap(question -> question.files().stream())
+                .distinct()
+                .count();
+        long amber = Stream.concat(
+                        status.files().stream().filter(StatusPage::isAmber).map(FileStatus::fileId),
+                        status.doubts().stream()
+                                .flatMap(doubt -> doubt.files().stream())
+                                .map(FileRef::fileId))
+                .distinct()
+                .count();
+        List<String> lines = new ArrayList<>();
+        if (waiting + amber > 0) {
+            lines.add("  " + terminal.busy(waiting + " waiting for an answer, " + amber + " amber"));
+        }
+        if (!status.questions().isEmpty() || !status.doubts().isEmpty()) {
+            lines.add("");
+            lines.add(terminal.strong("Questions"));
+            status.questions().forEach(question -> question.lines(terminal).forEach(line -> lines.add("  " + line)));
+            status.doubts().forEach(doubt -> doubt.amberLines(terminal).forEach(line -> lines.add("  " + line)));
+        }
+        return lines;
+    }
+
+    private static boolean isAmber(FileStatus file) {
+        return file.current().filter(current -> current.state() == AMBER).isPresent();
+    }
+
+    /** What the state says beyond the stage. */
+    private static String remarks(FileStatus file, FileStatus.Current current) {
+        String state = switch (current.state()) {
+            case COUNTS, WAITS, FAILED, COPY, WITHDRAWN, CORRECTION -> "";
+            case AMBER -> "; amber";
+            case COPY_OF_WITHDRAWN -> "; its content was withdrawn under another name";
+            case RENAMED -> "; renamed";
+            case REPLACED -> "; replaced";
+            case LEFT_OUT -> "; left out";
+            case EXPIRED -> "; expired";
+        };
+        boolean differs = current.rows() != file.rows().map(RowCounts::stored).orElse(0L);
+        return state
+                + (differs ? String.format(Locale.ROOT, "; rows that count: %,d", current.rows()) : "")
+                + (current.gone() ? "; no longer in the folder" : "");
+    }
+
     /** One file with its layout, the lines that were left out, its notes and answers, and its question. */
-    public List<String> details(LedgerEntry entry) {
+    public List<String> details(DatasetFiles dataset, LedgerEntry entry) {
         List<String> facts = new ArrayList<>();
         FileReading.of(entry).ifPresent(reading -> facts.addAll(Message.inEnglish(reading.lines())));
         entry.notes().forEach(note -> facts.add("note: " + note));
         entry.allAnswers().forEach((question, choice) -> facts.add("answer to " + question + ": " + choice));
         List<String> lines =
-                new ArrayList<>(List.of(file(LedgerReader.status(entry), 0).strip()));
+                new ArrayList<>(List.of(file(dataset.status(entry), 0).strip()));
         facts.forEach(fact -> lines.add("  " + Terminal.plain(fact)));
-        OpenQuestion.among(List.of(entry)).forEach(question -> lines.addAll(question.lines(terminal)));
+        dataset.questions(entry.file().fileId()::equals).forEach(question -> lines.addAll(question.lines(terminal)));
+        dataset.doubts(entry.file().fileId()::equals).forEach(doubt -> lines.addAll(doubt.amberLines(terminal)));
         return lines;
     }
 
@@ -159,19 +207,21 @@ public final class StatusPage {
 
     private String file(FileStatus file, int width) {
         String state = switch (file.stage()) {
-            case "sealed" -> file.message().isEmpty() ? terminal.good("sealed") : terminal.bad("sealed");
+            case "sealed" ->
+                file.message().isEmpty() && !isAmber(file) ? terminal.good("sealed") : terminal.bad("sealed");
             case "failed" -> terminal.bad("failed");
             case "duplicate", "correction", "withdrawn" -> terminal.good(file.stage());
             default -> terminal.busy(file.stage());
         };
         String generation = file.generation() == 1 ? "" : " (generation " + file.generation() + ")";
+        String remarks = file.current().map(current -> remarks(file, current)).orElse("");
         String introduction = file.stage().equals("waiting") ? "for " : "";
         String detail = Stream.of(file.message(), file.rows().map(StatusPage::rows))
                 .flatMap(Optional::stream)
                 .map(Terminal::plain)
                 .collect(Collectors.joining(": ", introduction, ""));
         return "  %s  %s  %s%s"
-                .formatted(padded(path(file), width), state, detail, generation)
+                .formatted(padded(path(file), width), state, (detail + remarks).replaceFirst("^; ", ""), generation)
                 .stripTrailing();
     }
 

@@ -9,9 +9,9 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
-import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.text.FileErrors;
 import io.landfall.deployer.Connections;
+import io.landfall.deployer.UpgradeGate;
 import io.landfall.deployer.flink.FlinkRest;
 import io.landfall.deployer.health.RecentWarnings;
 import io.landfall.deployer.health.ServiceStates;
@@ -54,11 +54,12 @@ public final class StatusReader {
         JobStatus job = installation.isRunning("jobmanager")
                 ? job(Optional.ofNullable(services.get("job")))
                 : JobStatus.absent(Optional.empty());
-        List<LedgerEntry> entries = hdfs ? entries() : List.of();
+        List<DatasetFiles> datasets = hdfs ? datasets() : List.of();
+        Optional<String> upgrade = hdfs ? upgrade() : Optional.empty();
         Optional<Path> folder = installation.inbox();
         InboxFiles inbox = new InboxFiles(path -> isInInbox(folder, path));
         Optional<String> inboxProblem = kafka ? readInbox(inbox) : Optional.empty();
-        List<FileStatus> files = hdfs ? files(entries, inbox) : List.of();
+        List<FileStatus> files = hdfs ? files(datasets, inbox) : List.of();
         List<PausedDataset> paused = hdfs ? paused() : List.of();
         List<ProposedDataset> proposed = hdfs ? proposed() : List.of();
         problems.addAll(installation.machineProblems());
@@ -73,7 +74,19 @@ public final class StatusReader {
                 && job.problem().isEmpty()
                 && problems.isEmpty();
         return new SystemStatus(
-                healthy, processes, job, files, reports, paused, proposed, questions(entries, files), problems);
+                healthy,
+                processes,
+                job,
+                files,
+                reports,
+                paused,
+                proposed,
+                questions(datasets, files),
+                problems,
+                datasets.stream()
+                        .flatMap(dataset -> dataset.doubts(any -> true).stream())
+                        .toList(),
+                upgrade);
     }
 
     private void kafkaFailed(IOException e) {
@@ -155,9 +168,18 @@ public final class StatusReader {
         }
     }
 
-    private List<LedgerEntry> entries() throws InterruptedException {
+    private Optional<String> upgrade() throws InterruptedException {
         try {
-            return new LedgerReader(installation.connections().webHdfs()).newestEntries();
+            return UpgradeGate.unfinished(installation.connections().webHdfs());
+        } catch (IOException e) {
+            hdfsFailed(e);
+            return Optional.empty();
+        }
+    }
+
+    private List<DatasetFiles> datasets() throws InterruptedException {
+        try {
+            return new LedgerReader(installation.connections().webHdfs()).datasets();
         } catch (IOException e) {
             hdfsFailed(e);
             return List.of();
@@ -165,19 +187,19 @@ public final class StatusReader {
     }
 
     /** A file whose next generation is on its way no longer waits. */
-    private static List<OpenQuestion> questions(List<LedgerEntry> entries, List<FileStatus> files) {
-        Set<String> waiting = files.stream()
-                .filter(file -> file.stage().equals("waiting"))
+    private static List<OpenQuestion> questions(List<DatasetFiles> datasets, List<FileStatus> files) {
+        Set<String> underway = files.stream()
+                .filter(LedgerReader::isUnderway)
                 .map(FileStatus::fileId)
                 .collect(Collectors.toSet());
-        return OpenQuestion.among(entries.stream()
-                .filter(entry -> waiting.contains(entry.file().fileId()))
-                .toList());
+        return datasets.stream()
+                .flatMap(dataset -> dataset.questions(id -> !underway.contains(id)).stream())
+                .toList();
     }
 
-    private List<FileStatus> files(List<LedgerEntry> entries, InboxFiles inbox) throws InterruptedException {
+    private List<FileStatus> files(List<DatasetFiles> datasets, InboxFiles inbox) throws InterruptedException {
         try {
-            return inbox.with(new LedgerReader(installation.connections().webHdfs()).files(entries));
+            return inbox.with(new LedgerReader(installation.connections().webHdfs()).files(datasets));
         } catch (IOException e) {
             hdfsFailed(e);
             return List.of();

@@ -1,6 +1,7 @@
 package io.landfall.deployer.status;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What runs, what became of each file, which reports exist. Its JSON form is for scripts: keys are added, never changed.
@@ -14,6 +15,8 @@ import java.util.List;
  * @param proposed datasets for which a contract is proposed
  * @param questions what files wait with
  * @param problems folders that can't be used, and what could not be found out
+ * @param doubts questions about amber files, whose rows count meanwhile
+ * @param upgrade why the upgrade is unfinished, if it is
  */
 public record SystemStatus(
         boolean healthy,
@@ -24,7 +27,9 @@ public record SystemStatus(
         List<PausedDataset> paused,
         List<ProposedDataset> proposed,
         List<OpenQuestion> questions,
-        List<String> problems) {
+        List<String> problems,
+        List<OpenQuestion> doubts,
+        Optional<String> upgrade) {
 
     /** Copies the lists. */
     public SystemStatus {
@@ -35,5 +40,6 @@ public record SystemStatus(
         proposed = List.copyOf(proposed);
         questions = List.copyOf(questions);
         problems = List.copyOf(problems);
+        doubts = List.copyOf(doubts);
     }
 }

@@ -32,6 +32,7 @@ class StatusPageTest {
                         "    it ended by itself",
                         "  RUNNING for 1 min, 1 restart, last checkpoint 3 s ago",
                         "    restarted 3 times",
+                        "  the upgrade is unfinished: the job has not completed a checkpoint yet",
                         "  weather/a.csv  sealed  2,922 rows read, 2,920 stored, 2 quarantined",
                         "  weather/b.csv  failed  column a is missing (generation 2)",
                         "  paused weather since 2026-01-01T11:00:00Z by cli:\uFFFDann; ./landfall resume weather",
@@ -149,6 +150,8 @@ class StatusPageTest {
                 List.of(new PausedDataset("weather", "2026-01-01T11:00:00Z", "cli:\u001bann")),
                 List.of(new ProposedDataset("rivers", 3000, 2990)),
                 List.of(),
-                List.of());
+                List.of(),
+                List.of(),
+                Optional.of("the job has not completed a checkpoint yet"));
     }
 }
