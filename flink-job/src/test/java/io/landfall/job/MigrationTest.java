@@ -7,6 +7,9 @@ import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -16,6 +19,7 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.Hdfs.Child;
 import io.landfall.job.config.JobSettings;
+import io.landfall.job.landing.commit.CatchUp;
 import io.landfall.job.landing.history.FileHistory;
 import io.landfall.job.migration.Migration;
 import java.io.IOException;
@@ -128,6 +132,7 @@ class MigrationTest {
         assertThat(amounts("sales")).containsExactly(0, 2, 3, 4, 5, 10, 100, 500, 1500, 30000);
         assertThat(amounts("queued")).containsExactly(1, 2, 3, 4, 100);
         assertThat(amounts("runs")).containsExactly(71);
+        checkThatTheHistoriesCountTheSameRows();
         LedgerEntry run = newest("runs", "run-1.csv");
         assertThat(run.parameters()).containsEntry("plan.rig", "R1");
         assertThat(run.timings().get(LedgerEntry.ARRIVED))
@@ -175,6 +180,27 @@ class MigrationTest {
                 .containsExactly(2);
         assertThat(newest("runs", "run-1.csv").failure().orElseThrow().message())
                 .contains("is missing or has changed");
+    }
+
+    private void checkThatTheHistoriesCountTheSameRows() throws IOException {
+        Map<String, List<String>> before = new TreeMap<>();
+        for (String dataset : List.of("sales", "queued", "runs")) {
+            before.put(
+                    dataset,
+                    hdfs.ledger().counting(dataset).stream()
+                            .map(entry ->
+                                    entry.file().key() + " " + entry.rows().stored())
+                            .toList());
+        }
+        assertThat(hdfs.writeNew(HistoryLayout.IN_FORCE, new byte[0])).isTrue();
+        CatchUp.all(hdfs);
+        for (Map.Entry<String, List<String>> dataset : before.entrySet()) {
+            DatasetState state = History.read(hdfs, dataset.getKey()).state();
+            assertThat(state.number()).isPositive();
+            assertThat(state.counting())
+                    .map(version -> version.stored().file().key() + " " + state.rows(version))
+                    .containsExactlyInAnyOrderElementsOf(dataset.getValue());
+        }
     }
 
     private void interruptAt(EventType type) {

@@ -164,7 +164,7 @@ final class ClaimFiles {
                 return known.get();
             }
             Claim claim = Claim.of(claimed, settled.contract());
-            if (hdfs.writeNew(Layout.claim(claim.unit()), Json.bytes(claim))) {
+            if (own(claim).equals(claim)) {
                 if (history.entry(file).isEmpty()) {
                     return claim;
                 }
@@ -178,7 +178,9 @@ final class ClaimFiles {
         FileRef file = claimed.file();
         // The queue first: an entry is written before its file leaves the queue.
         Optional<Claim> open = history.openUnit(file);
-        boolean isClaimedAlone = open.isEmpty() && hdfs.exists(Layout.claim(UnitRef.of(file)));
+        Optional<Claim> standing = open.isPresent() || !hdfs.exists(Layout.claim(UnitRef.of(file)))
+                ? open
+                : LostFile.read(hdfs, Layout.claim(UnitRef.of(file)), Claim.class);
         Optional<LedgerEntry> closed = history.entry(file);
         if (closed.isPresent()) {
             LedgerEntry entry = closed.get();
@@ -189,11 +191,7 @@ final class ClaimFiles {
                     Optional.of(claim).filter(any -> ClaimedFile.isVersion(settled, entry)));
             return true;
         }
-        Optional<Claim> standing =
-                isClaimedAlone ? LostFile.read(hdfs, Layout.claim(UnitRef.of(file)), Claim.class) : open;
-        if (isClaimedAlone && standing.isEmpty()) {
-            return addIfTaken(settled, claimed, earlier); // it was closed just now
-        }
+
         standing.filter(claim -> claim.reprocess().isEmpty())
                 .flatMap(claim -> claim.find(file))
                 .ifPresent(its ->

@@ -10,6 +10,7 @@ import io.landfall.contract.event.EventData.MountChanged;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.job.arrival.AbsentFiles;
 import io.landfall.job.arrival.ArrivalNotice;
 import io.landfall.job.arrival.ArrivalNotice.ContractsSeen;
 import io.landfall.job.arrival.ArrivalNotice.MountSeen;
@@ -23,6 +24,7 @@ import io.landfall.job.landing.commit.CatchUp;
 import io.landfall.job.landing.copy.ClearInbox;
 import io.landfall.job.landing.copy.CopyEarly;
 import java.io.IOException;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +42,8 @@ public final class Landing {
         return new BlockingAsyncFunction<>(settings, CLAIMS_AT_ONCE, hdfs -> {
             CatchUp.beginIfNew(hdfs);
             ClaimFiles files = new ClaimFiles(hdfs);
+            FolderPresence presence =
+                    new FolderPresence(hdfs, new AbsentFiles(settings.inbox(), settings.sentinel()), Clock.systemUTC());
             DatasetsEvent datasets = new DatasetsEvent(hdfs);
             CopyEarly early = new CopyEarly(settings, hdfs);
             return notice -> {
@@ -52,7 +56,12 @@ public final class Landing {
                     all.add(0, new Claims(List.of(), List.of(datasets.event(seen.number()))));
                     return all;
                 }
-                return List.of(claim(files, notice, settings.inbox()));
+                if (notice instanceof ArrivalNotice.FolderListed listed) {
+                    return presence.compare(listed);
+                }
+                List<Claims> all = new ArrayList<>(presence.beforeClaim(notice.about(), notice.settled()));
+                all.add(claim(files, notice, settings.inbox()));
+                return all;
             };
         });
     }
