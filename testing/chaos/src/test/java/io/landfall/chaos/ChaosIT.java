@@ -31,6 +31,7 @@ class ChaosIT {
                 .contains("files=40 rows=60000 lost=0 doubled=0 unsealed=0 kills=6 seed=7");
         assertThat(chaos.out())
                 .contains("kafka", "datanode", "jobmanager", "taskmanager", "database", "publish")
+                .containsPattern("[1-9]\\d* renames and [1-9]\\d* undos")
                 .containsPattern("a reader of PostgreSQL saw the tables [1-9]\\d* times")
                 .containsPattern("taken at .*, restored at .*, after at least [1-9]\\d* later files were sealed");
         assertThat(ProcessHandle.current().descendants()).isEmpty();

@@ -25,6 +25,9 @@ public final class PublishedEvents implements AutoCloseable {
     /** The stages that every file goes through, as its topics end with them. */
     static final List<String> STAGES = List.of("arrived", "landed", "validated", "preprocessed", "sealed");
 
+    /** The dataset whose files overlap and change. */
+    public static final String SERIES = "exports";
+
     private static final String TOPIC = "landfall.file.";
     private static final String FAILED = "failed";
 
@@ -75,6 +78,9 @@ public final class PublishedEvents implements AutoCloseable {
         }
         String stage = event.topic().substring(TOPIC.length());
         JsonNode file = data.path("file");
+        if (file.path("dataset").asText().equals(SERIES)) {
+            return; // renames and undos publish duplicates and withdrawals; its rows have their own check
+        }
         if (stage.equals(FAILED)) {
             failures.add("%s/%s: %s"
                     .formatted(

@@ -2,6 +2,7 @@ package io.landfall.chaos.run;
 
 import io.landfall.chaos.files.Dialect;
 import io.landfall.chaos.kill.ChaosPlan;
+import io.landfall.chaos.load.SeriesLoad;
 import io.landfall.chaos.oracle.ChaosOracle;
 import io.landfall.chaos.oracle.ConstantReader;
 import io.landfall.chaos.oracle.Findings;
@@ -158,12 +159,17 @@ public final class Chaos {
         ProgressLine progress = new ProgressLine(terminal);
         Optional<ServeRun> served =
                 order.served() ? Optional.of(new ServeRun(plan, system, progress, order.patience())) : Optional.empty();
+        Optional<SeriesLoad> series = order.served() || order.bad().isPresent()
+                ? Optional.empty()
+                : Optional.of(new SeriesLoad(system, order.seed(), order.patience()));
         system.up();
+        series.ifPresent(SeriesLoad::start);
         Summary summary = new Summary(terminal, plan);
         Optional<ConstantReader> reader = order.bad().isPresent()
                 ? Optional.empty()
                 : Optional.of(new ConstantReader(system.system().settings(), rows -> rows.torn(PublishedRows.ALL)));
         RunRecord story = served.isPresent() ? served.get().play() : play(plan, system, progress, summary);
+        series.ifPresent(SeriesLoad::stop);
         progress.print("checking every row and event");
         Findings findings;
         LocalSettings settings = system.system().settings();
@@ -176,6 +182,9 @@ public final class Chaos {
                             events,
                             tables,
                             story.problems().isEmpty() ? EVENTS : Duration.ZERO);
+        }
+        if (series.isPresent()) {
+            progress.print(series.get().finish(findings));
         }
         if (reader.isPresent()) {
             tables.orElseThrow().close();
