@@ -4,6 +4,7 @@ import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.upgrade.UpgradeNotes;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.LegacyLayout;
 import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +63,9 @@ public final class UpgradeGate {
 
     /** Then the job writes the marker itself. */
     private static boolean isNew(WebHdfs hdfs) throws IOException, InterruptedException {
-        return hdfs.list(Layout.LEDGER).isEmpty() && hdfs.list(Layout.RAW).isEmpty();
+        return hdfs.list(Layout.LEDGER).isEmpty()
+                && hdfs.list(Layout.RAW).isEmpty()
+                && hdfs.list(LegacyLayout.ARCHIVE).isEmpty();
     }
 
     private boolean isFinished() throws IOException, InterruptedException {

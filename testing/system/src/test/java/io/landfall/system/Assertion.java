@@ -1,11 +1,10 @@
-package io.landfall.system.release;
+package io.landfall.system;
 
-import io.landfall.system.Eventually;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Assertions about a system that is still working. */
 @FunctionalInterface
-interface Assertion {
+public interface Assertion {
     void check() throws Exception;
 
     /** Waits until an assertion holds. At the deadline it fails with the last difference. */

@@ -1,13 +1,14 @@
 package io.landfall.system.release;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each fixture with its savepoint and as a backup alone, except the case of {@link OldestReleaseIT}. */
+/** Each fixture with its savepoint and as a backup alone, except the cases of {@link UpgradeIT}. */
 @Tag("long")
 @ParameterizedClass
 @MethodSource("cases")
@@ -17,8 +18,9 @@ class EveryReleaseIT extends ReleaseTrial {
     }
 
     static Stream<Arguments> cases() throws IOException {
-        return ReleaseFixture.all().stream()
-                .flatMap(release -> Stream.of(Arguments.of(release, true), Arguments.of(release, false)))
-                .skip(1);
+        List<ReleaseFixture> all = ReleaseFixture.all();
+        return Stream.concat(
+                all.subList(1, all.size() - 1).stream().map(release -> Arguments.of(release, true)),
+                all.stream().map(release -> Arguments.of(release, false)));
     }
 }

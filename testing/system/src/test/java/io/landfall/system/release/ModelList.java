@@ -48,7 +48,7 @@ public enum ModelList {
     STATUS_KEYS,
     /** Classes of the distribution that have a main method. */
     MAIN_CLASSES,
-    /** Public types and members of {@code contract/}. */
+    /** Public types and members of {@code contract/}, except those of packages named {@code internal}. */
     CONTRACT_API;
 
     private static final Pattern VARIABLE = Pattern.compile("(?m)^#?([A-Z][A-Z0-9_]*)=");
@@ -171,7 +171,7 @@ public enum ModelList {
     private static void addContractApi(Path tree, Set<String> lines) throws IOException, ReflectiveOperationException {
         for (String name : ownClasses(Objects.requireNonNull(ownJars(tree).get("landfall-contract")))) {
             Class<?> type = Class.forName(name, false, Setting.class.getClassLoader());
-            if (isPublic(type)) {
+            if (isPublic(type) && !name.contains(".internal.")) {
                 members(type)
                         .forEach(member -> lines.add(
                                 (name + ": " + member).replaceAll("io\\.landfall\\.contract\\.|java\\.lang\\.", "")));

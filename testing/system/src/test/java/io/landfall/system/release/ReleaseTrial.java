@@ -1,11 +1,19 @@
 package io.landfall.system.release;
 
-import static io.landfall.system.release.Assertion.eventually;
+import static io.landfall.system.Assertion.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.upgrade.UpgradeNotes;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.Layout;
+import io.landfall.deployer.UpgradeGate;
 import io.landfall.deployer.status.JobStatus;
 import io.landfall.deployer.status.PausedDataset;
 import io.landfall.deployer.status.ProposedDataset;
@@ -76,9 +84,46 @@ abstract class ReleaseTrial {
                 .isEqualTo(withSavepoint ? Optional.of(savepoint) : Optional.empty());
     }
 
+    /** The collector does not run, so the upgrade is unfinished until this test writes its note. */
     @Test
     @Order(2)
-    void publishesTheSameRowsInPostgresql() throws Exception {
+    void publishesTheSameRowsBeforeAndAfterTheAdoption() throws Exception {
+        WebHdfs hdfs = system.cluster().system().webHdfs();
+        eventually(() -> assertThat(UpgradeGate.unfinished(hdfs).orElse("")).endsWith(": collect"));
+        assertThat(system.script().call("status").out()).contains("the upgrade is unfinished");
+        checkRows();
+
+        eventually(() -> {
+            hdfs.write(UpgradeNotes.FOLDER + "/collect", new byte[0]);
+            assertThat(UpgradeGate.unfinished(hdfs)).isEmpty();
+        });
+
+        for (String dataset : stored(release.lines("files.jsonl").stream().map(ReleaseTrial::json)).stream()
+                .filter(file -> file.path("stage").asText().equals("sealed"))
+                .map(file -> file.path("dataset").asText())
+                .distinct()
+                .toList()) {
+            History history = new History(new WebHdfsFiles(hdfs), dataset);
+            eventually(() -> {
+                history.refresh();
+                assertThat(history.state().number()).as(dataset).isPositive();
+            });
+            for (long number = 1; number <= history.state().number(); number++) {
+                assertThat(history.change(number).orElseThrow().effect())
+                        .as("%s, change %d", dataset, number)
+                        .isEqualTo(Effect.NONE);
+            }
+            system.awaitValue(
+                    "SELECT count(*) FROM " + dataset,
+                    Long.toString(history.state().counting().stream()
+                            .mapToLong(history.state()::rows)
+                            .sum()));
+        }
+        checkRows();
+        assertThat(hdfs.list(HistoryLayout.FOLDER + "/" + Layout.PROBE)).isEmpty();
+    }
+
+    private void checkRows() throws Exception {
         system.awaitValue("SELECT count(*) || ' ' || sum(amount) FROM sales", "8 1351.50");
         system.awaitValue("SELECT count(*) || ' ' || sum(pieces) FROM stock", "2 31");
         String queries = Files.readString(release.file("tables.sql"));
@@ -90,7 +135,7 @@ abstract class ReleaseTrial {
     }
 
     @Test
-    @Order(2)
+    @Order(3)
     void showsEveryStoredFileAsTheReleaseDid() throws Exception {
         JsonNode status = json(system.script().call("status", "--json").out());
 
@@ -107,7 +152,7 @@ abstract class ReleaseTrial {
     }
 
     @Test
-    @Order(2)
+    @Order(3)
     void verifiesEveryDatasetAfterTheJanitorHasRun() throws Exception {
         system.succeed("janitor");
 
@@ -120,7 +165,7 @@ abstract class ReleaseTrial {
     }
 
     @Test
-    @Order(2)
+    @Order(3)
     void knowsPeopleAndTheirSubscriptions() throws Exception {
         system.writeToBot(ADMIN, "/people");
         system.writeToBot(GUEST, "/messages");
@@ -131,7 +176,7 @@ abstract class ReleaseTrial {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void reportsOnlyTheCurrentRows() throws Exception {
         assertThat(system.page("POST", "/reports", "dataset=sales").statusCode())
                 .isEqualTo(200);
@@ -141,7 +186,7 @@ abstract class ReleaseTrial {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void processesTheQueuedUnitWhenItsDatasetIsResumed() throws Exception {
         assertThat(system.cluster().status().paused())
                 .extracting(PausedDataset::dataset)
@@ -154,7 +199,7 @@ abstract class ReleaseTrial {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void acceptsTheProposedContract() throws Exception {
         assertThat(system.cluster().status().proposed())
                 .extracting(ProposedDataset::dataset)
@@ -167,7 +212,7 @@ abstract class ReleaseTrial {
 
     /** One file has a correction of the release, which must stay. The other shares its raw copy and its parts. */
     @Test
-    @Order(6)
+    @Order(7)
     void continuesWhatPeopleCorrectedAndDecided() throws Exception {
         String corrections = "_file,_generation,_row,amount\nmarch.csv,2,4,80\nsmall-3.csv,1,2,9\n";
 
@@ -185,25 +230,25 @@ abstract class ReleaseTrial {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void writesToTheSamePathsInTheOutbox() throws Exception {
         new InterfaceTrial(system).checkOutbox(release.lines("outbox.txt"));
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void exposesTheSameMetrics() throws Exception {
         new InterfaceTrial(system).checkMetrics(release.lines("metrics.txt"));
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void exitsWithTheSameCodes() throws Exception {
         new InterfaceTrial(system).checkExitCodes(release.lines("exit-codes.txt"));
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void answersOnTheSameRoutes() throws Exception {
         new InterfaceTrial(system).checkRoutes(release.lines("routes.txt"));
         if (OfficeData.isIn(release)) {

@@ -1,6 +1,6 @@
 package io.landfall.system.release;
 
-import static io.landfall.system.release.Assertion.eventually;
+import static io.landfall.system.Assertion.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

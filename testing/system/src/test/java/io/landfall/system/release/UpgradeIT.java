@@ -6,15 +6,16 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The longest upgrade: from the oldest fixture, with its savepoint. */
+/** The longest upgrade and the most common one: from the oldest and the newest fixture, each with its savepoint. */
 @ParameterizedClass
 @MethodSource("cases")
-class OldestReleaseIT extends ReleaseTrial {
-    OldestReleaseIT(ReleaseFixture release, boolean withSavepoint) {
+class UpgradeIT extends ReleaseTrial {
+    UpgradeIT(ReleaseFixture release, boolean withSavepoint) {
         super(release, withSavepoint);
     }
 
     static List<Arguments> cases() throws IOException {
-        return List.of(Arguments.of(ReleaseFixture.all().get(0), true));
+        List<ReleaseFixture> all = ReleaseFixture.all();
+        return List.of(Arguments.of(all.get(0), true), Arguments.of(all.get(all.size() - 1), true));
     }
 }
