@@ -61,9 +61,10 @@ class CatalogTest {
                 .as("%s in %s", call.code(), call.file())
                 .isEqualTo(template(call.code(), Language.ENGLISH).names())));
         assertThat(CODES)
-                .as("codes that no source uses")
+                .as("codes that no source uses, and that only earlier releases have stored")
                 .filteredOn(code -> calls.stream().noneMatch(call -> call.code().equals(code)))
-                .isEmpty();
+                .containsExactlyInAnyOrderElementsOf(
+                        Files.readAllLines(Path.of("src/test/resources/retired-messages.txt")));
     }
 
     private static Template template(String code, Language language) {
