@@ -1,9 +1,13 @@
 @import io.landfall.bot.overview.OverviewTable
 @import io.landfall.bot.text.Texts
-@import io.landfall.bot.totals.SenderTotals.Sum
-@import java.util.function.Function
+@import java.time.LocalDate
+@import java.util.Optional
 @param Texts texts
 @param OverviewTable table
-@param Function<Sum, String> figures
-@param Sum sum
-${figures.apply(sum)}@if(table.totals().hasSums())<small>${texts.get("overview.rows", sum.rows())}</small>@endif
+@param Optional<String> sender = Optional.empty()
+@param Optional<LocalDate> period = Optional.empty()
+!{var total = table.totals().total(table.unit(), sender, period); var summed = table.totals().summed(); var remarks = table.remarks(sender, period);}
+${summed.figure(total).map(texts::number).orElse("–")}@if(summed.hasSums())<small>${texts.get("overview.rows", total.rows())}</small>@endif
+@if(!remarks.isEmpty())
+  <details class="remarked"><summary>${texts.get("overview.remarked")}</summary>@for(var remark : remarks)<p><bdi>${texts.said(remark)}</bdi></p>@endfor</details>
+@endif

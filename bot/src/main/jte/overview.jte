@@ -21,7 +21,7 @@
     <h1>${texts.get("overview.title")}</h1>
   @endif
   @if(shown.isPresent())
-    !{OverviewTable table = shown.get(); var figures = table.figures(texts);}
+    !{OverviewTable table = shown.get();}
     <dl class="numbers headline" id="headline">
       @if(table.grid().current().isPresent())
         !{LocalDate period = table.grid().current().get(); List<String> open = table.senders(period, Status.MISSING, Status.AWAITED); int delivered = table.senders(period, Status.DELIVERED).size();}
@@ -41,17 +41,16 @@
         @endif
         <div id="period-total">
           <dt><bdi>${table.measure(texts)}</bdi>, ${table.title(period, texts)}</dt>
-          <dd>@template.figure(texts = texts, table = table, figures = figures, sum = table.totals().of(period))</dd>
+          <dd>@template.figure(texts = texts, table = table, period = Optional.of(period))</dd>
         </div>
       @endif
       <div id="grand-total">
         <dt><bdi>${table.measure(texts)}</bdi>, ${texts.get("overview.all-time")}</dt>
-        <dd>@template.figure(texts = texts, table = table, figures = figures, sum = table.totals().all())</dd>
+        <dd>@template.figure(texts = texts, table = table)</dd>
       </div>
     </dl>
-    @for(var warning : table.totals().units().warning(table.measure(texts)).stream().toList())
-      <p class="message warning" id="mixed-units"><bdi>${texts.said(warning)}</bdi></p>
-    @endfor
+    @for(var remark : table.remarks().all())<p class="message warning"><bdi>${texts.said(remark)}</bdi></p>@endfor
+    @for(var hint : table.totals().summed().hints())<p class="hint"><bdi>${texts.said(hint)}</bdi></p>@endfor
   @endif
   @if(failure.isPresent())
     <p class="message" id="totals-failed">${texts.get("overview.failed", failure.get())}</p>

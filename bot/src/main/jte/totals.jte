@@ -3,10 +3,11 @@
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.Column
 @import java.time.LocalDate
+@import java.util.Optional
 @param Texts texts
 @param OverviewTable table
-!{String home = "/datasets/" + table.contract().dataset(); var periods = table.periods(); var figures = table.figures(texts); var bySender = table.totals().bySender();}
-!{String title = texts.get(table.senders().isEmpty() ? "overview.by-period" : "overview.by-sender"); var numbers = table.contract().columns().stream().filter(column -> table.contract().overview().sums().contains(column.name())).toList();}
+!{String home = "/datasets/" + table.contract().dataset(); var periods = table.periods(); var summed = table.totals().summed();}
+!{String title = texts.get(table.senders().isEmpty() ? "overview.by-period" : "overview.by-sender"); var numbers = table.numbers();}
 <section id="by-sender">
   <div class="filter">
     <h2>${title}</h2>
@@ -18,6 +19,9 @@
             <option value="${column.name()}" selected="${column.name().equals(table.column().orElse(""))}">${column.title()}</option>
           @endfor
         </select>
+        @if(summed.units().isMixed())
+          <select name="unit" aria-label="${texts.get("overview.unit")}" data-submit>@template.units(texts = texts, units = summed.units(), chosen = table.unit())</select>
+        @endif
       </form>
     @endif
   </div>
@@ -35,7 +39,7 @@
             @for(LocalDate period : periods)
               !{Status status = table.grid().status(sender, period); var sum = table.totals().of(sender, period);}
               <td class="number" data-period="${period.toString()}">
-                @if(sum.rows() > 0)@template.figure(texts = texts, table = table, figures = figures, sum = sum)@endif
+                @if(sum.rows() > 0)@template.figure(texts = texts, table = table, sender = Optional.of(sender), period = Optional.of(period))@endif
                 @if(status != Status.DELIVERED && status != Status.NOT_EXPECTED)
                   <div class="${status == Status.MISSING ? "failed" : ""}"><span class="state">${texts.get("overview." + status.name())}</span></div>
                 @endif
@@ -48,19 +52,19 @@
                 @endif
               </td>
             @endfor
-            <td class="number">@if(bySender.containsKey(sender))@template.figure(texts = texts, table = table, figures = figures, sum = bySender.get(sender))@endif</td>
+            <td class="number">@if(table.hasRows(sender))@template.figure(texts = texts, table = table, sender = Optional.of(sender))@endif</td>
           </tr>
         @endfor
       </tbody>
       <tfoot><tr>
         <th scope="row">${texts.get("overview.total")}</th>
-        @for(LocalDate period : periods)<td class="number">@template.figure(texts = texts, table = table, figures = figures, sum = table.totals().of(period))</td>@endfor
-        <td class="number">@template.figure(texts = texts, table = table, figures = figures, sum = table.totals().all())</td>
+        @for(LocalDate period : periods)<td class="number">@template.figure(texts = texts, table = table, period = Optional.of(period))</td>@endfor
+        <td class="number">@template.figure(texts = texts, table = table)</td>
       </tr></tfoot>
     </table>
   </div>
   @if(!table.totals().byDates())<p class="hint">${texts.get("overview.by-arrival")}</p>@endif
-  @if(table.column().isPresent() && !table.totals().hasSums())<p class="hint">${texts.get("overview.no-sums")}</p>@endif
+  @if(table.column().isPresent() && !summed.hasSums())<p class="hint">${texts.get("overview.no-sums")}</p>@endif
   @if(table.newer().isPresent() || table.older().isPresent())
     <p class="pages">
       @if(table.newer().isPresent())<a href="${table.newer().get()}">${texts.get("overview.newer")}</a>@endif

@@ -21,7 +21,7 @@
   @else
     <h2>${texts.get("outdated.why")}</h2>
     <ul>
-      @for(Standing.Change change : standing.changes().stream().limit(maxFiles).toList())
+      @for(var change : standing.changes().stream().limit(maxFiles).toList())
         <li><a href="/files/${change.key()}"><bdi>${change.name()}</bdi></a> ${texts.get("outdated." + change.kind(), change.replacedBy())}</li>
       @endfor
       @if(standing.changes().size() > maxFiles)<li>${texts.get("outdated.more", standing.changes().size() - maxFiles)}</li>@endif

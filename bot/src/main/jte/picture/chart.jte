@@ -1,5 +1,5 @@
 @import io.landfall.bot.picture.ChartOptions
-@import io.landfall.bot.picture.Field
+@import io.landfall.bot.totals.Field
 @import io.landfall.bot.picture.PictureFrame
 @import io.landfall.bot.text.Texts
 @import java.util.Map

@@ -1,12 +1,15 @@
-@import io.landfall.bot.picture.Field
+@import io.landfall.bot.totals.Field
 @import io.landfall.bot.picture.PictureFrame
 @import io.landfall.bot.picture.Totals
 @import io.landfall.bot.text.Texts
+@import io.landfall.contract.message.Message
 @import java.time.YearMonth
+@import java.util.List
 @import java.util.Optional
 @param Texts texts
 @param PictureFrame frame
 @param Totals totals
+@param List<Message> remarks
 @template.picture.frame(texts = texts, frame = frame, content = @`
   <div class="controls">
     @if(!totals.numbers().isEmpty())
@@ -17,6 +20,11 @@
             <option value="${field.name()}" selected="${totals.number().equals(Optional.of(field))}">${field.title()}</option>
           @endfor
         </select>
+      </label>
+    @endif
+    @if(totals.summed().units().isMixed())
+      <label>${texts.get("overview.unit")}
+        <select id="picture-unit" name="unit">@template.units(texts = texts, units = totals.summed().units(), chosen = totals.unit())</select>
       </label>
     @endif
     @if(totals.categories().size() > 1)
@@ -41,14 +49,15 @@
       </label>
     @endif
   </div>
-  @for(var warning : totals.warnings())<p class="message warning"><bdi>${texts.said(warning)}</bdi></p>@endfor
+  @for(Message remark : remarks)<p class="message warning"><bdi>${texts.said(remark)}</bdi></p>@endfor
+  @for(Message hint : totals.summed().hints())<p class="hint"><bdi>${texts.said(hint)}</bdi></p>@endfor
   <div class="sums">
     @if(totals.byMonth().isPresent())
-      @template.picture.bars(texts = texts, title = texts.get("picture.month"), number = totals.number(), bars = totals.byMonth().get(), areMonths = true)
+      @template.picture.bars(texts = texts, title = texts.get("picture.month"), number = totals.title(), bars = totals.byMonth().get(), areMonths = true)
     @endif
     @if(totals.byCategory().isPresent())
       @template.picture.bars(texts = texts, title = totals.category().map(Field::title).orElse(texts.get("picture.by")),
-          number = totals.number(), bars = totals.byCategory().get(), areMonths = false)
+          number = totals.title(), bars = totals.byCategory().get(), areMonths = false)
     @endif
   </div>
 `)

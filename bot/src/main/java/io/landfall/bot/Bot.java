@@ -20,6 +20,7 @@ import io.landfall.bot.outgoing.Messenger;
 import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.outgoing.PublishEvents;
 import io.landfall.bot.outgoing.SendMessages;
+import io.landfall.bot.report.CheckReports;
 import io.landfall.bot.report.FormRecipients;
 import io.landfall.bot.report.GoneDocuments;
 import io.landfall.bot.report.OutboxDocuments;
@@ -29,7 +30,6 @@ import io.landfall.bot.service.ServiceNotifier;
 import io.landfall.bot.service.Services;
 import io.landfall.bot.telegram.FileSource;
 import io.landfall.bot.text.Texts;
-import io.landfall.bot.totals.FileDays;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.bot.web.WebServer;
 import io.landfall.bot.worker.BackgroundWorker;
@@ -138,8 +138,8 @@ final class Bot implements AutoCloseable {
                 parts.clock);
     }
 
-    FileDays fileDays() {
-        return new FileDays(parts.database, parts.settings.rows(), parts.datasets, parts.changes::touch);
+    CheckReports checkReports() {
+        return new CheckReports(parts.database, parts.reports, parts.histories, parts.hdfs, parts.changes);
     }
 
     /** Serves the pages on a port; 0 for any free one. */
@@ -188,8 +188,8 @@ final class Bot implements AutoCloseable {
         work("upload-leftovers", () -> parts.senderInbox.removeLeftovers(parts.datasets));
         work("gone-documents", goneDocuments()::check);
         work("read-reports", readReports()::readNew);
-        work("file-days", fileDays()::findNew);
         workers.add(BackgroundWorker.start("files", parts.fileCache.signal(), parts.fileCache::update));
+        work("check-reports", checkReports()::checkNew);
         workers.add(BackgroundWorker.start("schedules", parts.datasets.changes(), parts.watchDatasets::look));
         work("forget-updates", answerUpdates::forgetOld);
         work("forget-events", takeEvents::forgetOld);

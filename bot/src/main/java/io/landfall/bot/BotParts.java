@@ -29,6 +29,7 @@ import io.landfall.bot.report.OutboxDocuments;
 import io.landfall.bot.report.ReportDeliveries;
 import io.landfall.bot.report.Reports;
 import io.landfall.bot.schedule.WatchDatasets;
+import io.landfall.bot.totals.DatasetRemarks;
 import io.landfall.bot.totals.KeptFileTotals;
 import io.landfall.bot.totals.KeptTotals;
 import io.landfall.bot.upload.InboxFolder;
@@ -76,6 +77,7 @@ final class BotParts {
     final FileNotifier fileNotifier;
     final FileCache fileCache;
     final WatchDatasets watchDatasets;
+    final DatasetRemarks remarks;
     final KeptTotals totals;
     final KeptFileTotals fileTotals;
     final ReceiptWriter receipts;
@@ -109,7 +111,7 @@ final class BotParts {
         this.digests = new Digests(database, files, datasets, chats, messages);
         this.questions = new OpenQuestions(datasets, chats, messages);
         this.paused = new PausedDatasets();
-        this.reports = new Reports();
+        this.reports = new Reports(histories);
 
         this.accounts = new WebAccounts(database, persons, settings.web(), clock);
         this.rejectsButton = new RejectsButton(files, pending, messages);
@@ -119,7 +121,8 @@ final class BotParts {
 
         this.changes = new PageChanges(clock);
         this.webCommands = new WebCommands(database, events, records, clock);
-        this.totals = new KeptTotals(database, settings.rows(), changes::touch, clock);
+        this.remarks = new DatasetRemarks(histories, hdfs);
+        this.totals = new KeptTotals(database, settings.rows(), remarks, changes::touch, clock);
         this.fileTotals = new KeptFileTotals(settings.rows(), clock);
         this.receipts = new ReceiptWriter(datasets, fileTotals);
         SenderMessages toSenders = new SenderMessages(mails, messages);

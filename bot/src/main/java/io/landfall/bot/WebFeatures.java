@@ -72,7 +72,7 @@ final class WebFeatures {
                         parts.clock),
                 new DatasetPages(parts.database, parts.datasets, parts.paused, parts.hdfs, parts.webCommands),
                 new MessagePages(parts.hdfs, parts.settings.kafka(), parts.webCommands),
-                new PicturePages(parts.settings.rows(), parts.datasets),
+                new PicturePages(parts.settings.rows(), parts.remarks, parts.datasets),
                 new FormPages(parts.datasets, forms, parts.hdfs, parts.webCommands, parts.clock),
                 new BuilderPages(
                         parts.datasets,
@@ -80,6 +80,7 @@ final class WebFeatures {
                         parts.database,
                         parts.persons,
                         parts.settings.rows(),
+                        parts.remarks,
                         parts.webCommands,
                         parts.mails.areOn(),
                         parts.clock),

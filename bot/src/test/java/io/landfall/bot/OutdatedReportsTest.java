@@ -280,7 +280,7 @@ class OutdatedReportsTest {
 
     private String page(String path) throws Exception {
         offices.lone.bot.readReports().readNew();
-        offices.lone.bot.fileDays().findNew();
+        offices.lone.bot.checkReports().checkNew();
         HttpResponse<String> answer = offices.ask("GET", path, "");
         assertThat(answer.statusCode()).isEqualTo(200);
         return answer.body();

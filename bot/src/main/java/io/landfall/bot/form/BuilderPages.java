@@ -11,6 +11,7 @@ import io.landfall.bot.person.Persons;
 import io.landfall.bot.picture.PlanPreview;
 import io.landfall.bot.table.RowsDatabase;
 import io.landfall.bot.text.Texts;
+import io.landfall.bot.totals.DatasetRemarks;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
@@ -39,6 +40,7 @@ public final class BuilderPages implements WebFeature {
     private final Database database;
     private final Persons persons;
     private final RowsDatabase rows;
+    private final DatasetRemarks remarks;
     private final WebCommands commands;
     private final boolean hasMail;
     private final Clock clock;
@@ -50,6 +52,7 @@ public final class BuilderPages implements WebFeature {
             Database database,
             Persons persons,
             RowsDatabase rows,
+            DatasetRemarks remarks,
             WebCommands commands,
             boolean hasMail,
             Clock clock) {
@@ -57,6 +60,7 @@ public final class BuilderPages implements WebFeature {
         this.database = database;
         this.persons = persons;
         this.rows = rows;
+        this.remarks = remarks;
         this.commands = commands;
         this.hasMail = hasMail;
         this.clock = clock;
@@ -108,10 +112,10 @@ public final class BuilderPages implements WebFeature {
             return;
         }
         try {
-            Optional<PreviewView> view = PlanPreview.read(rows, context, contract, plan, days)
+            Optional<PreviewView> view = PlanPreview.read(rows, remarks, context, contract, plan, days)
                     .map(preview -> new PreviewView(contract, plan, preview, Texts.in(plan.language())));
             Pages.show(context, "forms/preview", Map.of("title", plan.title(), "days", days, "shown", view));
-        } catch (SQLException e) {
+        } catch (SQLException | IOException e) {
             context.status(HttpStatus.SERVICE_UNAVAILABLE)
                     .result(texts.get("forms.preview-failed", UntrustedText.message(String.valueOf(e.getMessage()))));
         }

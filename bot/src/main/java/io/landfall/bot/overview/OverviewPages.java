@@ -15,6 +15,7 @@ import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.internal.total.TotalRules;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -64,12 +65,11 @@ public final class OverviewPages implements WebFeature {
                                         contract,
                                         sums,
                                         DeliveryGrid.of(transaction, contract, sums, clock.instant()),
+                                        known.remarks().orElseThrow(),
                                         column,
+                                        sums.summed().unit(Optional.ofNullable(context.queryParam("unit"))),
                                         skipped)),
-                "isBehind",
-                        known.totals()
-                                .map(sums -> sums.isBehind(transaction, dataset))
-                                .orElse(true),
+                "isBehind", known.isBehind(),
                 "failure", known.failure(),
                 "needs", needs(transaction, contract)));
         Pages.show(context, "overview", values);
@@ -78,7 +78,7 @@ public final class OverviewPages implements WebFeature {
     private static Optional<String> column(Context context, DatasetContract contract) {
         String asked = context.queryParam("total");
         return asked == null
-                ? contract.overview().total()
+                ? TotalRules.of(contract).total()
                 : OverviewColumns.numbers(contract.columns()).stream()
                         .map(Column::name)
                         .filter(asked::equals)

@@ -2,23 +2,38 @@ package io.landfall.bot.overview;
 
 import io.landfall.bot.schedule.DeliveryGrid;
 import io.landfall.bot.text.Texts;
+import io.landfall.bot.totals.SenderRemarks;
 import io.landfall.bot.totals.SenderTotals;
+import io.landfall.bot.totals.Summed;
+import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.message.Message;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Some periods of a dataset's totals, as a page shows them.
  *
  * @param column the one that is added up
+ * @param unit the currency or unit that is shown, if the rows have several
  * @param skipped how many newer periods there are
  */
 public record OverviewTable(
-        DatasetContract contract, SenderTotals totals, DeliveryGrid grid, Optional<String> column, int skipped) {
+        DatasetContract contract,
+        SenderTotals totals,
+        DeliveryGrid grid,
+        SenderRemarks remarks,
+        Optional<String> column,
+        String unit,
+        int skipped) {
 
     private static final int MAX_PERIODS = 5;
 
@@ -34,7 +49,10 @@ public record OverviewTable(
                 ? named
                 : Stream.concat(
                                 named.stream(),
-                                totals.bySender().keySet().stream().sorted(Comparator.reverseOrder()))
+                                totals.cells().keySet().stream()
+                                        .map(SenderTotals.Key::sender)
+                                        .distinct()
+                                        .sorted(Comparator.reverseOrder()))
                         .distinct()
                         .toList();
     }
@@ -59,7 +77,10 @@ public record OverviewTable(
     }
 
     private String address(int from) {
-        return "/datasets/" + contract.dataset() + "/overview?from=" + from + "&total=" + column.orElse("");
+        return "/datasets/" + contract.dataset() + "/overview?from=" + from + "&total=" + column.orElse("")
+                + (totals.summed().units().isMixed()
+                        ? "&unit=" + URLEncoder.encode(Summed.CHOICE + unit, StandardCharsets.UTF_8)
+                        : "");
     }
 
     /** What people call a period. */
@@ -69,12 +90,31 @@ public record OverviewTable(
 
     /** What is added up. */
     public String measure(Texts texts) {
-        return column.filter(any -> totals.hasSums()).map(contract::titleOf).orElse(texts.get("overview.row-count"));
+        return column.filter(any -> totals.summed().hasSums())
+                .map(name -> texts.said(totals.summed().title(contract.titleOf(name), unit)))
+                .orElse(texts.get("overview.row-count"));
     }
 
-    /** Writes sums exactly, all with the same number of decimals; numbers of rows if there are no sums. */
-    public Function<SenderTotals.Sum, String> figures(Texts texts) {
-        int scale = totals.all().total().scale();
-        return sum -> totals.hasSums() ? texts.number(sum.total().setScale(scale)) : texts.number(sum.rows());
+    /** The columns that have a total, in the contract's order. */
+    public List<Column> numbers() {
+        List<String> names =
+                TotalRules.of(contract).measures().stream().map(Measure::column).toList();
+        return contract.columns().stream()
+                .filter(one -> names.contains(one.name()))
+                .toList();
+    }
+
+    /** Whether a sender has rows in any period. */
+    public boolean hasRows(String sender) {
+        return totals.cells().keySet().stream().anyMatch(key -> key.sender().equals(sender));
+    }
+
+    /** What stands beside the total of a sender or all, in a period or all. */
+    public List<Message> remarks(Optional<String> sender, Optional<LocalDate> period) {
+        return remarks.on(
+                sender,
+                period.filter(first -> totals.byDates() && !first.equals(SenderTotals.UNDATED))
+                        .map(first -> new Days(first, grid.rules().on(first).to()))
+                        .orElse(Days.ALL));
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.bot.picture;
 
+import io.landfall.bot.totals.Field;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;

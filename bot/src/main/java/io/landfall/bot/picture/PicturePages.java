@@ -10,15 +10,21 @@ import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.table.QueryWatch;
 import io.landfall.bot.table.RowsDatabase;
 import io.landfall.bot.text.Texts;
+import io.landfall.bot.totals.DatasetRemarks;
+import io.landfall.bot.totals.Field;
+import io.landfall.bot.totals.PublishedFiles;
+import io.landfall.bot.totals.Queries;
 import io.landfall.bot.web.ClientConnection;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.bot.worker.BackgroundWorker;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.text.UntrustedText;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -37,16 +43,18 @@ public final class PicturePages implements WebFeature {
     private static final String UNDEFINED_TABLE = "42P01";
 
     private final RowsDatabase database;
+    private final DatasetRemarks states;
     private final Datasets datasets;
 
     /** Reads the rows of these datasets in this database. */
-    public PicturePages(RowsDatabase database, Datasets datasets) {
+    public PicturePages(RowsDatabase database, DatasetRemarks states, Datasets datasets) {
         this.database = database;
+        this.states = states;
         this.datasets = datasets;
     }
 
     private interface Reply {
-        void send(Context context, Queries queries, PublishedFiles files) throws SQLException;
+        void send(Context context, Queries queries, PublishedFiles files) throws SQLException, IOException;
     }
 
     @Override
@@ -77,12 +85,14 @@ public final class PicturePages implements WebFeature {
             BackgroundWorker watch = QueryWatch.start(connection, new ClientConnection(context));
             try (watch) {
                 Queries queries = new Queries(connection);
-                reply.send(context, queries, PublishedFiles.read(queries, context.pathParam("dataset"), file));
+                String dataset = context.pathParam("dataset");
+                PublishedFiles files = PublishedFiles.read(queries, dataset, file);
+                reply.send(context, queries, file.isPresent() ? files : files.stamped(states.stamp(dataset)));
             }
-        } catch (SQLException e) {
+        } catch (SQLException | IOException e) {
             context.status(HttpStatus.SERVICE_UNAVAILABLE)
                     .result(
-                            UNDEFINED_TABLE.equals(e.getSQLState())
+                            e instanceof SQLException refused && UNDEFINED_TABLE.equals(refused.getSQLState())
                                     ? texts.get("picture.pending")
                                     : texts.get(
                                             "picture.failed", UntrustedText.message(String.valueOf(e.getMessage()))));
@@ -105,7 +115,7 @@ public final class PicturePages implements WebFeature {
         return datasets.contract(context.pathParam("dataset"));
     }
 
-    private void picture(Context context, Queries queries, PublishedFiles files) throws SQLException {
+    private void picture(Context context, Queries queries, PublishedFiles files) throws SQLException, IOException {
         Texts texts = Pages.texts(context);
         Optional<DatasetContract> contract = contract(context);
         if (contract.isEmpty()) {
@@ -143,7 +153,7 @@ public final class PicturePages implements WebFeature {
         }
     }
 
-    private static void show(Context context, ShownRows rows, Texts texts) throws SQLException {
+    private void show(Context context, ShownRows rows, Texts texts) throws SQLException, IOException {
         PublishedFiles files = rows.files();
         int every = rows.contract().arrival().publish().every();
         List<String> remarks = new ArrayList<>();
@@ -154,7 +164,7 @@ public final class PicturePages implements WebFeature {
             remarks.add(texts.get("picture.thinned", every));
         }
         Optional<Field> axis = rows.axis().filter(any -> !rows.numbers().isEmpty());
-        boolean isSummed = rows.contract().overview().total().isPresent()
+        boolean isSummed = rows.table().rules().total().isPresent()
                 && axis.filter(time -> time.kind() == Field.Kind.DATE).isPresent();
         boolean wantsTotals = parameter(context, "view")
                 .filter(view -> !view.isEmpty())
@@ -172,6 +182,12 @@ public final class PicturePages implements WebFeature {
         } else if (every > 1) {
             showFrame(context, "", texts.get("picture.thinned", every));
         } else {
+            Totals totals = Totals.read(rows, name -> parameter(context, name));
+            List<String> numbers = parameter(context, "sum")
+                    .or(rows.table().rules()::total)
+                    .filter(name -> ShownRows.named(rows.fields(), name).isPresent())
+                    .stream()
+                    .toList();
             Pages.show(
                     context,
                     "picture/totals",
@@ -179,11 +195,9 @@ public final class PicturePages implements WebFeature {
                             "frame",
                             new PictureFrame(files.version(), "totals", axis.isPresent(), remarks, false),
                             "totals",
-                            Totals.read(
-                                    rows,
-                                    parameter(context, "sum"),
-                                    parameter(context, "by"),
-                                    parameter(context, "month").orElse(""))));
+                            totals,
+                            "remarks",
+                            states.on(rows.table(), file(context), Days.ALL, numbers)));
         }
     }
 

@@ -3,12 +3,16 @@ package io.landfall.bot.picture;
 import io.javalin.http.Context;
 import io.landfall.bot.table.QueryWatch;
 import io.landfall.bot.table.RowsDatabase;
+import io.landfall.bot.totals.DatasetRemarks;
+import io.landfall.bot.totals.PublishedFiles;
+import io.landfall.bot.totals.Queries;
 import io.landfall.bot.web.ClientConnection;
 import io.landfall.bot.worker.BackgroundWorker;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.ReportPeriod;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.message.Message;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -36,15 +40,20 @@ public record PlanPreview(
 
     /** Calculates a checked plan for fixed days, as long as the browser waits; empty if there are no rows. */
     public static Optional<PlanPreview> read(
-            RowsDatabase database, Context context, DatasetContract contract, ReportPlan plan, ReportPeriod days)
-            throws SQLException {
+            RowsDatabase database,
+            DatasetRemarks remarks,
+            Context context,
+            DatasetContract contract,
+            ReportPlan plan,
+            ReportPeriod days)
+            throws SQLException, IOException {
         try (Connection connection = database.connect(TIMEOUT)) {
             BackgroundWorker watch = QueryWatch.start(connection, new ClientConnection(context));
             try (watch) {
                 Queries queries = new Queries(connection);
                 Optional<ShownRows> rows = ShownRows.find(
                         queries, contract, PublishedFiles.read(queries, contract.dataset(), Optional.empty()));
-                return rows.isEmpty() ? Optional.empty() : new PlanQuery(rows.get(), plan).run(days);
+                return rows.isEmpty() ? Optional.empty() : new PlanQuery(rows.get(), plan).run(days, remarks);
             }
         }
     }

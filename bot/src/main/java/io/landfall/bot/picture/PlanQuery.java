@@ -1,19 +1,21 @@
 package io.landfall.bot.picture;
 
 import io.landfall.bot.picture.PlanPreview.Line;
-import io.landfall.bot.table.RowsDatabase;
-import io.landfall.contract.dataset.ColumnType;
-import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.bot.totals.DatasetRemarks;
+import io.landfall.bot.totals.Field;
+import io.landfall.bot.totals.RowTotals;
 import io.landfall.contract.form.saved.ReportPeriod;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.form.saved.ReportPlan.Figure;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.Senders;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
-import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -33,7 +35,8 @@ record PlanQuery(ShownRows rows, ReportPlan plan) {
 
     private record Found(int level, String group, Line line) {}
 
-    Optional<PlanPreview> run(ReportPeriod days) throws SQLException {
+    Optional<PlanPreview> run(ReportPeriod days, DatasetRemarks remarks) throws SQLException, IOException {
+        String counting = counting(days);
         int depth = plan.groups().size();
         List<String> columns = plan.figures().stream()
                 .map(Figure::column)
@@ -51,11 +54,15 @@ record PlanQuery(ShownRows rows, ReportPlan plan) {
                         .map(name -> ", " + value(name) + " AS value" + columns.indexOf(name))
                         .collect(Collectors.joining()),
                 rows.source(),
-                within(days),
+                counting,
                 plan.order(1),
                 plan.order(depth));
         List<Found> found = rows.queries().rows(sql, this::found, 2 - depth, PlanPreview.MAX_LINES + 1);
-        List<Message> warnings = rows.mixedUnits(columns, within(days));
+        List<Message> warnings = new ArrayList<>(rows.mixedUnits(columns, counting));
+        if (rows.table().rules().isSnapshots()) {
+            warnings.add(Message.of("totals.snapshots"));
+        }
+        warnings.addAll(remarks.on(rows.table(), Optional.empty(), Days.of(days.from(), days.to()), columns));
         return found.stream()
                 .findFirst()
                 .map(total -> new PlanPreview(
@@ -86,16 +93,21 @@ record PlanQuery(ShownRows rows, ReportPlan plan) {
     }
 
     private String value(String name) {
-        return ShownRows.named(rows.fields(), name)
-                .filter(field -> field.kind() == Field.Kind.NUMBER)
-                .map(Field::exact)
-                .orElse("NULL::numeric");
+        return rows.table().number(name).orElse("NULL::numeric");
+    }
+
+    /** As in reports: of snapshots, only each sender's last one within the days. */
+    private String counting(ReportPeriod days) throws SQLException {
+        if (!rows.table().rules().isSnapshots()) {
+            return within(days);
+        }
+        RowTotals totals = new RowTotals(rows.table(), within(days), Optional.empty(), Optional.empty());
+        return totals.counting(totals.byPeriod(ChronoUnit.DAYS).cells());
     }
 
     private String key(String group) {
         if (ReportPlan.TIMES.contains(group)) {
-            return "CASE WHEN %1$s >= '0001-01-01' AND %1$s < '10000-01-01' THEN date_trunc('%2$s', %1$s)::date END"
-                    .formatted(time(), group.substring(1));
+            return "date_trunc('%2$s', %1$s)::date".formatted(time(), group.substring(1));
         }
         return group.equals(ReportPlan.SENDER)
                 ? "((SELECT jsonb_object_agg(p._file, p.value) FROM landfall.parameters p WHERE p.name = '"
@@ -106,20 +118,7 @@ record PlanQuery(ShownRows rows, ReportPlan plan) {
 
     /** As in reports: in the zone of its column. */
     private String time() {
-        DatasetContract contract = rows.contract();
-        return ReportPlan.timeOf(contract)
-                .flatMap(name -> ShownRows.named(rows.fields(), name))
-                .filter(Field::hasMonths)
-                .map(field -> {
-                    int index = contract.indexOf(field.name());
-                    return field.kind() == Field.Kind.INSTANT
-                                    && index >= 0
-                                    && contract.columns().get(index).type() instanceof ColumnType.Timestamp type
-                                    && !type.zone().isEmpty()
-                            ? "(" + field.term() + RowsDatabase.inZone(ZoneId.of(type.zone())) + ")"
-                            : field.term() + "::timestamp";
-                })
-                .orElse("NULL::timestamp");
+        return rows.table().time(ReportPlan.timeOf(rows.contract())).orElse("NULL::timestamp");
     }
 
     /** Rows without a column of dates belong to the day on which their file was processed. */
@@ -131,6 +130,7 @@ record PlanQuery(ShownRows rows, ReportPlan plan) {
                 "::date BETWEEN '" + days.from().map(LocalDate::toString).orElse("-infinity") + "' AND '"
                         + days.to().map(LocalDate::toString).orElse("infinity") + "'";
         return ReportPlan.timeOf(rows.contract()).isPresent()
+                        || rows.table().rules().isSnapshots()
                 ? time() + between
                 : "_file IN (SELECT f._file FROM landfall.files f WHERE (f.sealed_at AT TIME ZONE 'UTC')" + between
                         + ")";

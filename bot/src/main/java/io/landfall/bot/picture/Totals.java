@@ -1,19 +1,28 @@
 package io.landfall.bot.picture;
 
+import io.landfall.bot.totals.Cell;
+import io.landfall.bot.totals.Field;
+import io.landfall.bot.totals.RowTotals;
+import io.landfall.bot.totals.Summed;
+import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.sql.SQLException;
-import java.util.Comparator;
+import java.time.YearMonth;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Rows and their sum by month and by category.
  *
  * @param number what is added up; empty if rows are only counted
  * @param month the month that the categories are limited to, as {@code 2026-01}; empty text for all
+ * @param unit the currency or unit that is shown, if the rows have several
  */
 public record Totals(
         List<Field> numbers,
@@ -23,7 +32,8 @@ public record Totals(
         String month,
         Optional<Bars> byMonth,
         Optional<Bars> byCategory,
-        List<Message> warnings) {
+        Summed summed,
+        String unit) {
     private static final int MAX_MONTHS = 60;
     private static final int MAX_CATEGORIES = 15;
 
@@ -32,108 +42,115 @@ public record Totals(
      *
      * @param label empty if they have no value
      */
-    public record Bar(String label, long rows, BigDecimal sum) {}
-
-    /** The groups that are shown, and the total of all groups. */
-    public record Bars(List<Bar> shown, Bar total) {
-        /** All groups that are not shown, as one. */
-        public Bar rest() {
-            return shown.stream()
-                    .reduce(
-                            total,
-                            (left, bar) -> new Bar(
-                                    "", left.rows() - bar.rows(), left.sum().subtract(bar.sum())));
+    public record Bar(String label, long rows, Optional<BigDecimal> sum) {
+        private static Bar of(String label, Total total, Summed summed) {
+            return new Bar(label, total.rows(), summed.figure(total));
         }
+
+        private double size() {
+            return sum.map(BigDecimal::doubleValue).orElse(0.0);
+        }
+    }
+
+    /** The groups that are shown, all others as one, and the total of all groups. */
+    public record Bars(List<Bar> shown, Bar rest, Bar total) {
 
         /** Where a bar begins, in percent of the width. */
         public double start(Bar bar) {
-            return place(Math.min(0, bar.sum().doubleValue()));
+            return place(Math.min(0, bar.size()));
         }
 
         /** Its length in percent of the width. */
         public double length(Bar bar) {
-            return Math.abs(place(bar.sum().doubleValue()) - place(0));
+            return Math.abs(place(bar.size()) - place(0));
         }
 
         private double place(double value) {
-            double min =
-                    shown.stream().mapToDouble(bar -> bar.sum().doubleValue()).reduce(0, Math::min);
-            double max =
-                    shown.stream().mapToDouble(bar -> bar.sum().doubleValue()).reduce(0, Math::max);
+            double min = shown.stream().mapToDouble(Bar::size).reduce(0, Math::min);
+            double max = shown.stream().mapToDouble(Bar::size).reduce(0, Math::max);
             return max == min ? 0 : 100 * (value - min) / (max - min);
         }
     }
 
     /** Adds up what a request chose. Without a choice it takes the dataset's total, and a category of words rather than codes. */
-    static Totals read(ShownRows rows, Optional<String> sum, Optional<String> by, String month) throws SQLException {
-        Optional<Field> number =
-                sum.or(rows.contract().overview()::total).flatMap(name -> ShownRows.named(rows.numbers(), name));
-        Optional<Field> category =
-                by.or(rows.contract().overview()::category).flatMap(name -> ShownRows.named(rows.categories(), name));
+    static Totals read(ShownRows rows, Function<String, Optional<String>> request) throws SQLException {
+        Optional<Field> number = request.apply("sum")
+                .or(rows.table().rules()::total)
+                .flatMap(name -> ShownRows.named(rows.numbers(), name));
+        Optional<Field> category = request.apply("by")
+                .or(rows.contract().overview()::category)
+                .flatMap(name -> ShownRows.named(rows.categories(), name));
         if (category.isEmpty()) {
             category = rows.firstCategory("count(*) FILTER (WHERE c !~ '[0-9]{3}$') > count(*) / 2")
                     .or(() -> rows.categories().stream().findFirst());
         }
-        String value = number.map(Field::exact).orElse("1");
-        Optional<String> monthOfRow = rows.calendar().map(Totals::month);
-        Optional<Bars> months = monthOfRow.isEmpty()
-                ? Optional.empty()
-                : bars(rows, monthOfRow.get(), value, " GROUP BY 1 ORDER BY 1 DESC LIMIT " + MAX_MONTHS)
-                        .map(newest -> new Bars(
-                                newest.shown().stream()
-                                        .sorted(Comparator.comparing(Bar::label))
-                                        .toList(),
-                                newest.total()));
-        String chosen = months.stream()
-                .flatMap(all -> all.shown().stream())
-                .map(Bar::label)
-                .filter(month::equals)
+        RowTotals totals = new RowTotals(
+                rows.table(),
+                rows.files().condition(),
+                rows.table().rules().time().or(() -> rows.calendar().map(Field::name)),
+                number.map(Field::name));
+        Summed summed = totals.byPeriod(ChronoUnit.MONTHS);
+        String unit = summed.unit(request.apply("unit"));
+        List<Cell> cells = summed.in(unit);
+        Optional<Bars> months =
+                totals.time().isEmpty() || cells.isEmpty() ? Optional.empty() : Optional.of(months(cells, summed));
+        String month = cells.stream()
+                .map(Totals::month)
+                .filter(request.apply("month").orElse("")::equals)
                 .findFirst()
                 .orElse("");
-        Optional<Bars> groups = category.isEmpty() && months.isPresent()
+        Optional<Bars> groups = cells.isEmpty() || (category.isEmpty() && months.isPresent())
                 ? Optional.empty()
-                : bars(
-                        rows,
-                        category.map(Field::term).orElse("''"),
-                        value,
-                        " AND ? IN ('', " + (chosen.isEmpty() ? "''" : monthOfRow.orElseThrow())
-                                + ") GROUP BY 1 ORDER BY abs(sum(" + value + ")) DESC NULLS LAST, 1 LIMIT "
-                                + MAX_CATEGORIES,
-                        chosen);
+                : Optional.of(groups(totals, summed, category.map(Field::term).orElse("''"), unit, month));
         return new Totals(
                 rows.numbers(),
-                number,
+                number.filter(any -> summed.hasSums()),
                 rows.categories(),
                 category,
-                chosen,
+                month,
                 months,
                 groups,
-                rows.mixedUnits(number.map(Field::name).stream().toList(), "true"));
+                summed,
+                unit);
     }
 
-    private static String month(Field field) {
-        String time = field.kind() == Field.Kind.INSTANT ? "(" + field.term() + " AT TIME ZONE 'UTC')" : field.term();
-        return "CASE WHEN " + time + " >= '0001-01-01' AND " + time + " < '10000-01-01' THEN to_char(" + time
-                + "::timestamp, 'YYYY-MM') END";
+    /** What the figures are called; empty if rows are only counted. */
+    public Optional<Message> title() {
+        return number.map(field -> summed.title(field.title(), unit));
     }
 
-    private static Optional<Bars> bars(ShownRows rows, String label, String value, String grouping, Object... arguments)
+    private static String month(Cell cell) {
+        return cell.days().map(days -> YearMonth.from(days.first()).toString()).orElse("");
+    }
+
+    private static Bars months(List<Cell> cells, Summed summed) {
+        List<Map.Entry<String, Total>> months = List.copyOf(cells.stream()
+                .collect(Collectors.toMap(Totals::month, Cell::total, Total::plus, TreeMap::new))
+                .entrySet());
+        int hidden = Math.max(0, months.size() - MAX_MONTHS);
+        Total rest = months.stream().limit(hidden).map(Map.Entry::getValue).reduce(Total.NONE, Total::plus);
+        return bars(months.subList(hidden, months.size()), rest, Cell.total(cells), summed);
+    }
+
+    private static Bars groups(RowTotals totals, Summed summed, String label, String unit, String month)
             throws SQLException {
-        String sum = "coalesce(sum(" + value + "), 0)";
-        List<Map.Entry<Bar, Bar>> withTotal = rows.queries()
-                .rows(
-                        "SELECT coalesce(" + label + ", ''), count(*), " + sum + ", sum(count(*)) OVER (), sum(" + sum
-                                + ") OVER () FROM " + rows.source() + grouping,
-                        row -> Map.entry(
-                                new Bar(
-                                        row.getString(1),
-                                        row.getLong(2),
-                                        row.getBigDecimal(3)
-                                                .setScale(row.getBigDecimal(5).scale(), RoundingMode.UNNECESSARY)),
-                                new Bar("", row.getLong(4), row.getBigDecimal(5))),
-                        arguments);
-        return withTotal.stream()
-                .findFirst()
-                .map(first -> new Bars(withTotal.stream().map(Map.Entry::getKey).toList(), first.getValue()));
+        List<Cell> cells = summed.in(unit).stream()
+                .filter(cell -> month.isEmpty() || month(cell).equals(month))
+                .toList();
+        String within =
+                month.isEmpty() ? "" : " AND to_char(" + totals.time().orElseThrow() + ", 'YYYY-MM') = '" + month + "'";
+        List<Map.Entry<String, Total>> largest =
+                totals.largest(label, unit, totals.counting(cells) + within, MAX_CATEGORIES);
+        Total all = Cell.total(cells);
+        return bars(largest, largest.stream().map(Map.Entry::getValue).reduce(all, Total::minus), all, summed);
+    }
+
+    private static Bars bars(List<Map.Entry<String, Total>> shown, Total rest, Total all, Summed summed) {
+        return new Bars(
+                shown.stream()
+                        .map(group -> Bar.of(group.getKey(), group.getValue(), summed))
+                        .toList(),
+                Bar.of("", rest, summed),
+                Bar.of("", all, summed));
     }
 }

@@ -6,6 +6,8 @@ import io.landfall.bot.text.Texts;
 import io.landfall.bot.totals.FileTotals;
 import io.landfall.bot.totals.KeptFileTotals;
 import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.total.UnitTotals;
@@ -108,9 +110,17 @@ public final class ReceiptWriter {
         UnaryOperator<String> titles = datasets.columnTitles(file.file().dataset());
         sums.sums()
                 .forEach(sum -> lines.add(new Receipt.Line(
-                        texts.get("receipt.total", titles.apply(sum.getKey())),
+                        label(file, sum.getKey(), titles.apply(sum.getKey()), texts),
                         total(sum.getValue(), sums.units().getOrDefault(sum.getKey(), UnitTotals.NONE), texts))));
         return lines;
+    }
+
+    private String label(FileView file, String column, String title, Texts texts) {
+        return datasets.contract(file.file().dataset())
+                .map(contract -> TotalRules.of(contract).measure(column))
+                .filter(measure -> measure.summary() != Measure.Summary.SUM)
+                .map(measure -> texts.said(measure.title(title)))
+                .orElse(texts.get("receipt.total", title));
     }
 
     private static String total(BigDecimal sum, UnitTotals units, Texts texts) {

@@ -5,6 +5,7 @@ import io.landfall.bot.report.figure.Figures;
 import io.landfall.bot.telegram.UndeliverableException;
 import io.landfall.bot.web.PageChanges;
 import io.landfall.contract.event.EventData.ReportReady;
+import io.landfall.contract.internal.total.ReportBasis;
 import io.landfall.contract.json.Json;
 import java.io.IOException;
 import java.time.Clock;
@@ -81,10 +82,10 @@ public final class ReadReports {
             Optional<ReportBasis> basis = ReportBasis.of(outbox.record(report));
             Optional<Figures> figures = report.file().isEmpty() ? outbox.figures(report) : Optional.empty();
             database.change(transaction -> transaction.update(
-                    "update report set basis = ?, time_column = ?, figures = ? where report_id = ?",
+                    "update report set basis = ?, checked_change = ?, figures = ? where report_id = ?",
                     basis.map(Json::text).orElse(""),
-                    basis.map(ReportBasis::timeColumn)
-                            .filter(column -> !column.isEmpty() && report.file().isEmpty()),
+                    basis.flatMap(ReportBasis::change)
+                            .filter(any -> report.file().isEmpty()),
                     figures.map(Json::text),
                     report.reportId()));
             pages.touch();

@@ -1,14 +1,18 @@
 package io.landfall.bot.report;
 
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.dataset.Histories;
 import io.landfall.bot.event.EventReaction;
 import io.landfall.bot.person.Person;
 import io.landfall.bot.report.figure.Figures;
 import io.landfall.contract.answer.Replacing;
+import io.landfall.contract.command.Argument;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Document;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.total.Outdating;
+import io.landfall.contract.internal.total.ReportBasis;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import java.sql.ResultSet;
@@ -23,7 +27,12 @@ import java.util.stream.Stream;
 /** The reports that there are, by the events that announce them. */
 public final class Reports implements EventReaction {
 
+    private final Histories histories;
     private volatile Set<Document> gone = Set.of();
+
+    public Reports(Histories histories) {
+        this.histories = histories;
+    }
 
     /** A report, when its documents were complete, and those that are still in the outbox. */
     public record Made(ReportReady report, Instant at, List<Document> present) {}
@@ -111,18 +120,33 @@ public final class Reports implements EventReaction {
 
     /** For each of some reports, whether it is current. */
     public List<Standing> standings(Transaction transaction, List<Made> made) {
-        return Standings.of(transaction, this, made);
+        return made.stream()
+                .map(new Standings(transaction, this, histories)::standing)
+                .toList();
     }
 
-    /** What a report was made of, as far as that is known. */
-    Optional<ReportBasis> basis(Transaction transaction, ReportReady report) {
+    /** What outdates a report, if it is known what it was made of. */
+    Optional<Outdating> outdating(Transaction transaction, ReportReady report) {
         return transaction
                 .first(
                         "select basis from report where report_id = ? and basis <> ''",
                         row -> Json.read(row.getBytes(1), ReportBasis.class),
                         report.reportId())
-                .or(() ->
-                        report.file().map(file -> new ReportBasis(Set.of(file.key()), "", Optional.empty(), Set.of())));
+                .or(() -> report.file().map(file -> ReportBasis.ofKeys(Set.of(file.key()))))
+                .map(basis -> new Outdating(
+                        basis,
+                        report.to(),
+                        ReportRequests.of(transaction, report)
+                                .find(Argument.FILES)
+                                .isEmpty()));
+    }
+
+    /** What {@link CheckReports} has found; empty if it does not check that report. */
+    Optional<List<Outdating.Cause>> causes(Transaction transaction, ReportReady report) {
+        return transaction.first(
+                "select causes from report where report_id = ? and checked_change is not null",
+                row -> List.of(Json.read(row.getString(1), Outdating.Cause[].class)),
+                report.reportId());
     }
 
     /** The figures of a report, if they are kept. */

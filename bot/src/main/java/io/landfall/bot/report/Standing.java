@@ -1,6 +1,7 @@
 package io.landfall.bot.report;
 
 import io.landfall.contract.command.Request;
+import io.landfall.contract.internal.total.Outdating;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,17 +12,8 @@ import java.util.Optional;
  * @param again the command that makes it again
  * @param successor the newest report that was made in its place
  */
-public record Standing(Reports.Made made, List<Change> changes, Request again, Optional<Reports.Made> successor) {
-    /** What happened to a file. */
-    public enum Kind {
-        CHANGED,
-        REPLACED,
-        WITHDRAWN,
-        ARRIVED
-    }
-
-    /** A file by its newest generation, and the name of the file that replaced it, if one did. */
-    public record Change(Kind kind, String key, String name, String replacedBy) {}
+public record Standing(
+        Reports.Made made, List<Outdating.Cause> changes, Request again, Optional<Reports.Made> successor) {
 
     public boolean isOutdated() {
         return !changes.isEmpty() || successor.isPresent();

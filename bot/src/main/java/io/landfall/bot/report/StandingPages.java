@@ -10,6 +10,7 @@ import io.landfall.bot.text.Texts;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
+import io.landfall.contract.internal.total.Outdating;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,7 +57,7 @@ final class StandingPages implements WebFeature {
         List<Figures.Move> moves =
                 before.map(old -> old.movesTo(after.orElseThrow())).orElse(List.of());
         // The label of a row that is gone may be the very reason for a withdrawal.
-        boolean hidesGone = standing.changes().stream().anyMatch(change -> change.kind() == Standing.Kind.WITHDRAWN);
+        boolean hidesGone = standing.changes().stream().anyMatch(change -> change.kind() == Outdating.Kind.WITHDRAWN);
         List<Figures.Move> shown = moves.stream()
                 .filter(move -> !hidesGone || move.after().isPresent())
                 .toList();

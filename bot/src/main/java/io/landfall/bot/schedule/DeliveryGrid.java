@@ -104,10 +104,8 @@ public final class DeliveryGrid {
     /** Empty while it may lack a stored file: a slow publisher must not make a sender late. */
     public static Optional<DeliveryGrid> upToDate(
             Transaction transaction, DatasetContract contract, KeptTotals totals, Instant now) {
-        return totals.of(contract, contract.overview().total())
-                .totals()
-                .filter(sums -> !sums.isBehind(transaction, contract.dataset()))
-                .map(sums -> of(transaction, contract, sums, now));
+        KeptTotals.Known known = totals.of(contract, contract.overview().total());
+        return known.totals().filter(sums -> !known.isBehind()).map(sums -> of(transaction, contract, sums, now));
     }
 
     /** The delivery with the first deadline after a time. */

@@ -1,6 +1,5 @@
 package io.landfall.bot.totals;
 
-import io.landfall.bot.database.Transaction;
 import io.landfall.bot.table.RowsDatabase;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.dataset.DatasetContract;
@@ -42,6 +41,7 @@ public final class KeptFileTotals {
         private volatile Instant askedAt;
         private volatile boolean isWanted;
         private volatile boolean wasTried;
+        private String version = "";
         private volatile Optional<FileTotals> totals = Optional.empty();
 
         private Kept(TotalsQuery query, FileRef file, Instant askedAt) {
@@ -53,12 +53,12 @@ public final class KeptFileTotals {
 
     /** The totals of a file; empty if it is worth asking again. Never waits. */
     public Optional<FileTotals> of(DatasetContract contract, FileRef file, Instant sealed) {
-        TotalsQuery query = new TotalsQuery(contract, Optional.empty());
+        TotalsQuery query = new TotalsQuery(contract);
         if (!rows.isThere() || !query.isPublished()) {
             return Optional.of(FileTotals.NONE);
         }
         Instant now = clock.instant();
-        Kept one = kept.computeIfAbsent(file.key(), key -> new Kept(query, file, now));
+        Kept one = kept.computeIfAbsent(file.key() + " " + contract.sha256(), key -> new Kept(query, file, now));
         boolean wasTried = one.wasTried;
         one.askedAt = now;
         one.isWanted = true;
@@ -77,9 +77,7 @@ public final class KeptFileTotals {
     /** Looks for the files that were asked for; returns when to do it next. */
     public synchronized Duration refresh() {
         kept.values().removeIf(one -> one.askedAt.plus(MAX_IDLE).isBefore(clock.instant()));
-        List<Kept> open = kept.values().stream()
-                .filter(one -> one.isWanted && one.totals.isEmpty())
-                .toList();
+        List<Kept> open = kept.values().stream().filter(one -> one.isWanted).toList();
         if (open.isEmpty()) {
             Instant lately = clock.instant().minus(IDLE);
             return kept.values().stream().anyMatch(one -> one.totals.isEmpty() && one.askedAt.isAfter(lately))
@@ -89,7 +87,12 @@ public final class KeptFileTotals {
         try (Connection connection = rows.connect(TIMEOUT)) {
             for (Kept one : open) {
                 one.isWanted = false;
-                one.totals = one.query.ofFile(new Transaction(connection), one.file);
+                Queries queries = new Queries(connection);
+                PublishedFiles published = PublishedFiles.read(queries, one.file.dataset(), Optional.of(one.file));
+                if (one.totals.isEmpty() || !published.version().equals(one.version)) {
+                    one.totals = one.query.ofFile(queries, published);
+                    one.version = published.version();
+                }
                 connection.commit(); // releases the locks, for which the publisher may wait
             }
         } catch (SQLException e) {

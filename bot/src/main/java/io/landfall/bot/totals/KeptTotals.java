@@ -2,10 +2,14 @@ package io.landfall.bot.totals;
 
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.DatabaseException;
-import io.landfall.bot.database.Transaction;
 import io.landfall.bot.table.RowsDatabase;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.total.TotalRemarks;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -16,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 /** Keeps the totals that were asked for lately up to date in the background, so that no page waits for a query over all rows. */
 public final class KeptTotals {
@@ -32,15 +35,17 @@ public final class KeptTotals {
 
     private final Database database;
     private final RowsDatabase rows;
+    private final DatasetRemarks states;
     private final Runnable onChange;
     private final Clock clock;
     private final Signal wanted = new Signal();
     private final Map<List<String>, Kept> kept = new ConcurrentHashMap<>();
 
     /** Calls {@code onChange} whenever it has other totals. */
-    public KeptTotals(Database database, RowsDatabase rows, Runnable onChange, Clock clock) {
+    public KeptTotals(Database database, RowsDatabase rows, DatasetRemarks states, Runnable onChange, Clock clock) {
         this.database = database;
         this.rows = rows;
+        this.states = states;
         this.onChange = onChange;
         this.clock = clock;
     }
@@ -49,19 +54,28 @@ public final class KeptTotals {
      * What is known now.
      *
      * @param totals empty until they were computed once
+     * @param remarks on these totals
+     * @param isBehind whether a file that counts may not have been published when they were computed
      * @param failure why the last query failed
      */
-    public record Known(Optional<SenderTotals> totals, Optional<String> failure) {}
+    public record Known(
+            Optional<SenderTotals> totals,
+            Optional<SenderRemarks> remarks,
+            boolean isBehind,
+            Optional<String> failure) {}
 
     private static final class Kept {
-        private final TotalsQuery query;
+        private final DatasetContract contract;
+        private final Optional<String> column;
         private volatile Instant askedAt;
-        private volatile Known known = new Known(Optional.empty(), Optional.empty());
-        private Optional<TotalsQuery.Version> version = Optional.empty();
+        private volatile Known known = new Known(Optional.empty(), Optional.empty(), true, Optional.empty());
+        private volatile String state = "";
+        private String files = "";
         private Instant restsUntil = Instant.MIN;
 
-        private Kept(TotalsQuery query, Instant askedAt) {
-            this.query = query;
+        private Kept(DatasetContract contract, Optional<String> column, Instant askedAt) {
+            this.contract = contract;
+            this.column = column;
             this.askedAt = askedAt;
         }
     }
@@ -69,14 +83,14 @@ public final class KeptTotals {
     /** The totals of a dataset with the sums of a column. Never waits. */
     public Known of(DatasetContract contract, Optional<String> column) {
         Kept one = kept.computeIfAbsent(
-                List.of(contract.sha256(), column.orElse("")),
-                key -> new Kept(new TotalsQuery(contract, column), clock.instant()));
+                List.of(contract.sha256(), column.orElse("")), key -> new Kept(contract, column, clock.instant()));
         one.askedAt = clock.instant();
+        boolean isOlder = !one.state.equals(states.stamp(contract.dataset()));
         Known known = one.known;
         if (known.totals().isEmpty() && known.failure().isEmpty()) {
             wanted.raise();
         }
-        return known;
+        return new Known(known.totals(), known.remarks(), known.isBehind() || isOlder, known.failure());
     }
 
     /** Is raised when new totals are asked for. */
@@ -92,40 +106,82 @@ public final class KeptTotals {
             if (begin.isBefore(one.restsUntil)) {
                 continue;
             }
-            Known now = compute(one);
+            Known before = one.known;
+            compute(one);
             one.restsUntil = begin.plus(Duration.between(begin, clock.instant()).multipliedBy(REST));
-            if (!now.equals(one.known)) {
-                one.known = now;
+            if (!before.equals(one.known)) {
                 onChange.run();
             }
         }
         return INTERVAL;
     }
 
-    private Known compute(Kept one) {
+    private void compute(Kept one) {
+        TotalsQuery query = new TotalsQuery(one.contract);
         try {
-            if (!rows.isThere() || !one.query.isPublished()) {
-                return database.inTransaction(bot ->
-                        ifChanged(one, one.query.countedVersion(bot), version -> one.query.counted(bot, version)));
+            String state = states.read(one.contract.dataset(), DatasetRemarks::stampOf);
+            boolean isSameState = state.equals(one.state) && one.known.failure().isEmpty();
+            if (rows.isThere() && query.isPublished()) {
+                try (Connection connection = rows.connect(TIMEOUT)) {
+                    connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+                    addUp(one, query, new Queries(connection), isSameState);
+                }
+            } else {
+                count(one, query, isSameState);
             }
-            try (Connection connection = rows.connect(TIMEOUT)) {
-                Transaction published = new Transaction(connection);
-                return ifChanged(
-                        one, one.query.publishedVersion(published), version -> one.query.published(published, version));
-            }
-        } catch (SQLException | DatabaseException e) {
-            return new Known(
-                    one.known.totals(),
-                    Optional.of(String.valueOf(
-                            Objects.requireNonNullElse(e.getCause(), e).getMessage())));
+            one.state = state;
+        } catch (SQLException | DatabaseException | IOException | UncheckedIOException e) {
+            String reason =
+                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage());
+            one.known = new Known(one.known.totals(), one.known.remarks(), one.known.isBehind(), Optional.of(reason));
         }
     }
 
-    private static Known ifChanged(
-            Kept one, TotalsQuery.Version version, Function<TotalsQuery.Version, SenderTotals> query) {
-        Optional<SenderTotals> totals =
-                one.version.equals(Optional.of(version)) ? one.known.totals() : Optional.of(query.apply(version));
-        one.version = Optional.of(version);
-        return new Known(totals, Optional.empty());
+    private void addUp(Kept one, TotalsQuery query, Queries published, boolean isSameState)
+            throws SQLException, IOException {
+        String dataset = one.contract.dataset();
+        String files = PublishedFiles.read(published, dataset, Optional.empty()).version();
+        if (isSameState && files.equals(one.files)) {
+            return;
+        }
+        List<Version> displaced = states.read(
+                dataset,
+                state -> state.versions().stream()
+                        .filter(version -> version.status() == Decision.Status.ACCEPTED && !state.counts(version))
+                        .toList());
+        Optional<SenderTotals> totals = files.equals(one.files)
+                ? one.known.totals()
+                : Optional.of(query.published(published, one.column, displaced));
+        Map<String, Boolean> listed = PublishedFiles.listed(published, dataset);
+        TotalRemarks remarks = states.of(
+                one.contract,
+                Optional.empty(),
+                version -> !listed.getOrDefault(version.stored().file().key(), false));
+        boolean isBehind = remarks.files().counting().stream()
+                .anyMatch(version -> version.stored().rows() > 0
+                        && !listed.containsKey(version.stored().file().key()));
+        one.known = new Known(totals, Optional.of(new SenderRemarks(remarks, one.column)), isBehind, Optional.empty());
+        one.files = files;
+    }
+
+    private void count(Kept one, TotalsQuery query, boolean isSameState) throws IOException {
+        String files = database.inTransaction(query::countedVersion);
+        if (isSameState && files.equals(one.files)) {
+            return;
+        }
+        List<Map.Entry<Version, Long>> counting = states.read(
+                one.contract.dataset(),
+                state -> state.versions().stream()
+                        .filter(version -> state.rows(version) > 0)
+                        .map(version -> Map.entry(version, state.rows(version)))
+                        .toList());
+        SenderRemarks remarks =
+                new SenderRemarks(states.of(one.contract, Optional.empty(), any -> false), Optional.empty());
+        one.known = new Known(
+                Optional.of(database.inTransaction(bot -> query.counted(bot, counting))),
+                Optional.of(remarks),
+                false,
+                Optional.empty());
+        one.files = files;
     }
 }

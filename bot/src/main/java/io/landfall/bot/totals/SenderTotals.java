@@ -1,42 +1,34 @@
 package io.landfall.bot.totals;
 
-import io.landfall.bot.database.Transaction;
-import io.landfall.contract.total.UnitTotals;
-import java.math.BigDecimal;
+import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.total.Total;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.schedule.DeliveryRules;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * The current rows of a dataset by sender and period.
- *
- * @param arrivals of the cells that were delivered
- * @param byDates whether periods go by the dates in the rows; otherwise by the arrival of the files
- * @param hasSums whether a column was added up
- * @param units the currencies or units in that column
- * @param newestSeal of the files that are included
- */
-public record SenderTotals(
-        Map<Key, Sum> cells,
-        Map<Key, Arrival> arrivals,
-        boolean byDates,
-        boolean hasSums,
-        UnitTotals units,
-        Instant newestSeal) {
+/** The current rows of a dataset by sender and period. Senders have the names of today. */
+public final class SenderTotals {
 
     /** The period of rows without a date. */
     public static final LocalDate UNDATED = LocalDate.MIN;
 
-    /** Copies the maps. */
-    public SenderTotals {
-        // Map.copyOf probes linearly, and these keys have neighbouring hashes.
-        cells = Collections.unmodifiableMap(new HashMap<>(cells));
-        arrivals = Collections.unmodifiableMap(new HashMap<>(arrivals));
-    }
+    private final DeliveryRules periods;
+    private final Summed summed;
+    private final boolean byDates;
+    private final Map<Key, Sum> cells = new HashMap<>();
+    private final Map<Key, Arrival> arrivals = new HashMap<>();
+    private final Map<String, Map<Key, Total>> byUnit = new ConcurrentHashMap<>();
 
     /** A sender, empty if it is unknown, and the first day of a period. */
     public record Key(String sender, LocalDate period) {}
@@ -46,13 +38,7 @@ public record SenderTotals(
      *
      * @param delivered whether a file was sent for the period; a few rows of another period's file are no delivery
      */
-    public record Sum(long rows, BigDecimal total, boolean delivered) {
-        static final Sum NONE = new Sum(0, BigDecimal.ZERO, false);
-
-        Sum plus(Sum other) {
-            return new Sum(rows + other.rows, total.add(other.total), delivered || other.delivered);
-        }
-    }
+    public record Sum(long rows, boolean delivered) {}
 
     /**
      * The files of a delivery.
@@ -60,37 +46,105 @@ public record SenderTotals(
      * @param first when the first one arrived
      * @param withRejects the ids of those that have rejected rows
      */
-    public record Arrival(Instant first, List<String> withRejects) {}
+    public record Arrival(Instant first, List<String> withRejects) {
+        private Arrival plus(Arrival other) {
+            return new Arrival(
+                    first.isBefore(other.first) ? first : other.first,
+                    other.withRejects.isEmpty()
+                            ? withRejects
+                            : Stream.concat(withRejects.stream(), other.withRejects.stream())
+                                    .toList());
+        }
+    }
+
+    /** Takes the {@code displaced} versions too: January was delivered with January's file, also if February's has its rows now. */
+    SenderTotals(TotalRules rules, DeliveryRules periods, Summed summed, boolean byDates, List<Version> displaced) {
+        this.periods = periods;
+        this.summed = summed;
+        this.byDates = byDates;
+        summed.cells().stream()
+                .collect(Collectors.groupingBy(Cell::file, Collectors.toMap(this::key, Cell::rows, Long::sum)))
+                .forEach((file, rows) -> add(rules, file, rows));
+        for (Version version : displaced) {
+            version.facts()
+                    .span()
+                    .filter(any -> byDates)
+                    .ifPresent(span -> arrivals.computeIfPresent(
+                            new Key(
+                                    rules.contract().senders().nameOf(version.sender()),
+                                    periods.on(span.last().toLocalDate()).from()),
+                            (key, known) ->
+                                    known.plus(new Arrival(version.stored().sealedAt(), List.of()))));
+        }
+    }
+
+    private void add(TotalRules rules, Cell.File file, Map<Key, Long> rows) {
+        long largest = rows.entrySet().stream()
+                .filter(cell -> !cell.getKey().period().equals(UNDATED))
+                .mapToLong(Map.Entry::getValue)
+                .max()
+                .orElse(0);
+        rows.forEach((key, count) -> {
+            boolean delivers = largest > 0 && rules.delivers(count, largest);
+            cells.merge(
+                    key,
+                    new Sum(count, delivers),
+                    (one, other) -> new Sum(one.rows() + other.rows(), one.delivered() || other.delivered()));
+            if (delivers) {
+                arrivals.merge(
+                        key,
+                        new Arrival(file.arrived(), file.hasRejects() ? List.of(file.fileId()) : List.of()),
+                        Arrival::plus);
+            }
+        });
+    }
+
+    /** Without dates, a file belongs to the period whose deadline is the next one. */
+    private Key key(Cell cell) {
+        Optional<LocalDateTime> time = byDates
+                ? cell.days().map(Span::first)
+                : Optional.of(LocalDateTime.ofInstant(cell.file().arrived(), periods.zone())
+                        .minusDays(periods.latency() - 1L)
+                        .minusNanos(periods.by().toNanoOfDay() + 1));
+        return new Key(
+                cell.file().sender(),
+                time.map(own -> periods.on(own.toLocalDate()).from()).orElse(UNDATED));
+    }
+
+    public Summed summed() {
+        return summed;
+    }
+
+    /** Whether periods go by the dates of the rows; otherwise by the arrival of the files. */
+    public boolean byDates() {
+        return byDates;
+    }
+
+    public Map<Key, Sum> cells() {
+        return Collections.unmodifiableMap(cells);
+    }
+
+    /** Of the cells that were delivered. */
+    public Map<Key, Arrival> arrivals() {
+        return Collections.unmodifiableMap(arrivals);
+    }
 
     /** The rows of a sender in a period. */
     public Sum of(String sender, LocalDate period) {
-        return cells.getOrDefault(new Key(sender, period), Sum.NONE);
+        return cells.getOrDefault(new Key(sender, period), new Sum(0, false));
     }
 
-    /** The rows of all senders in a period. */
-    public Sum of(LocalDate period) {
-        return cells.entrySet().stream()
-                .filter(cell -> cell.getKey().period().equals(period))
+    /** The total of a unit for a sender or all, in a period or all. */
+    public Total total(String unit, Optional<String> sender, Optional<LocalDate> period) {
+        Map<Key, Total> totals = byUnit.computeIfAbsent(
+                unit, any -> summed.in(unit).stream().collect(Collectors.toMap(this::key, Cell::total, Total::plus)));
+        if (sender.isPresent() && period.isPresent()) {
+            return totals.getOrDefault(new Key(sender.get(), period.get()), Total.NONE);
+        }
+        return totals.entrySet().stream()
+                .filter(cell -> sender.map(cell.getKey().sender()::equals).orElse(true)
+                        && period.map(cell.getKey().period()::equals).orElse(true))
                 .map(Map.Entry::getValue)
-                .reduce(Sum.NONE, Sum::plus);
-    }
-
-    /** The rows of all periods, by sender. */
-    public Map<String, Sum> bySender() {
-        return cells.entrySet().stream()
-                .collect(Collectors.toMap(cell -> cell.getKey().sender(), Map.Entry::getValue, Sum::plus));
-    }
-
-    /** All rows. */
-    public Sum all() {
-        return cells.values().stream().reduce(Sum.NONE, Sum::plus);
-    }
-
-    /** Whether a file was stored after these rows were published. */
-    public boolean isBehind(Transaction transaction, String dataset) {
-        return transaction.exists(
-                "select 1 from (select finished_at from landed_file where dataset = ? and in_stored order by seq desc limit 1) newest where finished_at > ?",
-                dataset,
-                newestSeal.plusMillis(1));
+                .reduce(Total.NONE, Total::plus);
     }
 }

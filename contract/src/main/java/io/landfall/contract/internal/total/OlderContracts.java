@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractSql;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.dataset.PreprocessStep;
 import io.landfall.contract.internal.history.Version;
@@ -16,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -23,26 +25,33 @@ import java.util.stream.Stream;
 public final class OlderContracts {
 
     private final Map<String, Optional<DatasetContract>> known = new ConcurrentHashMap<>();
+    private final Set<String> unsupported = ConcurrentHashMap.newKeySet();
 
     /** Reads those of some versions, each only once. One that is not stored can't be compared. */
     public void read(LedgerFiles files, DatasetContract today, Collection<Version> versions) throws IOException {
         for (Version version : versions) {
             String sha256 = version.stored().contract();
             if (!sha256.equals(today.sha256()) && !known.containsKey(sha256)) {
-                known.put(
-                        sha256,
-                        files.read(Layout.contract(today.dataset(), sha256))
-                                .map(document ->
-                                        ContractReader.read(today.dataset() + ContractReader.SUFFIX, document)));
+                try {
+                    known.put(
+                            sha256,
+                            files.read(Layout.contract(today.dataset(), sha256))
+                                    .map(document ->
+                                            ContractReader.read(today.dataset() + ContractReader.SUFFIX, document)));
+                } catch (InvalidContractException e) { // of a later release that was rolled back; any column may differ
+                    unsupported.add(sha256);
+                    known.put(sha256, Optional.empty());
+                }
             }
         }
     }
 
     /** Whether the contract with a hash gave a column another type, unit or formula. */
     public boolean differs(String sha256, DatasetContract today, String column) {
-        return find(sha256)
-                .filter(older -> hasOtherFormula(older, today, column) || hasOtherMeaning(older, today, column))
-                .isPresent();
+        return unsupported.contains(sha256)
+                || find(sha256)
+                        .filter(older -> hasOtherFormula(older, today, column) || hasOtherMeaning(older, today, column))
+                        .isPresent();
     }
 
     /** Whether it converted a column with another factor or offset, so that its values are surely in another unit. */

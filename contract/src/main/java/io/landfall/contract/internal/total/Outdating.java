@@ -4,9 +4,12 @@ import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Version;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,6 +95,28 @@ public record Outdating(ReportBasis basis, LocalDate lastDay, boolean hasAllFile
                     .forEach(version -> causes.putIfAbsent(version.path(), cause(Kind.ARRIVED, version)));
         }
         return List.copyOf(causes.values());
+    }
+
+    /**
+     * The same for a report without a record, which may have used any file that was stored when it was made.
+     *
+     * @param hasWithdrawal whether any file was withdrawn since; the state has no time for that
+     */
+    public static List<Cause> since(Instant made, boolean hasWithdrawal, DatasetState state) {
+        List<Cause> causes = new ArrayList<>();
+        for (Version version : state.versions()) {
+            boolean hasChanged = version.stored().sealedAt().isAfter(made)
+                    ? isAccepted(version)
+                            && version.modified().isBefore(made)
+                            && !version.id().equals(version.stored().file().key())
+                    : state.version(version.decision().successor())
+                            .map(next -> next.stored().sealedAt().isAfter(made))
+                            .orElse(hasWithdrawal && state.status(version) == FileStatus.WITHDRAWN);
+            if (hasChanged) {
+                causes.add(cause(version, state));
+            }
+        }
+        return causes;
     }
 
     private Optional<Version> changed(DatasetState state, String file, int generation) {

@@ -70,6 +70,13 @@ public record Total(boolean isMean, Map<String, Part> parts) {
         return new Total(isMean, Collections.unmodifiableMap(counted));
     }
 
+    /** With the same times, and no rows. */
+    public Total emptied() {
+        Map<String, Part> empty = new HashMap<>(parts);
+        empty.replaceAll((sender, part) -> new Part(part.asOf, 0, BigDecimal.ZERO, BigDecimal.ZERO));
+        return new Total(isMean, Collections.unmodifiableMap(empty));
+    }
+
     /** How many rows it counts. */
     public long rows() {
         return whole().rows;

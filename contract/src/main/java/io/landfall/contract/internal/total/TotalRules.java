@@ -98,6 +98,13 @@ public final class TotalRules {
                 : Total.plain(measure, rows);
     }
 
+    /** The columns that the totals of some numbers depend on. */
+    public List<String> columnsOf(List<String> numbers) {
+        return Stream.concat(numbers.stream().flatMap(number -> measure(number).columns().stream()), time().stream())
+                .distinct()
+                .toList();
+    }
+
     /** How many decimals of a mean are shown. */
     public int digitsOfMean(Measure measure) {
         ColumnType type =

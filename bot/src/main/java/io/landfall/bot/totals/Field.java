@@ -1,4 +1,4 @@
-package io.landfall.bot.picture;
+package io.landfall.bot.totals;
 
 import java.util.regex.Pattern;
 
@@ -34,24 +34,24 @@ public record Field(String name, String title, Kind kind, String term) {
         }
     }
 
-    boolean hasMonths() {
+    public boolean hasMonths() {
         return kind == Kind.DATE || kind == Kind.TIMESTAMP || kind == Kind.INSTANT;
     }
 
     /** Whether it is a number such as {@code Time, s}. */
-    boolean isElapsedTime() {
+    public boolean isElapsedTime() {
         return kind == Kind.NUMBER
                 && (ELAPSED.matcher(title).matches() || ELAPSED.matcher(name).matches());
     }
 
     /** Its value as a finite double in SQL, or NULL. Times are seconds since 1970 or since midnight. */
-    String coordinate() {
+    public String coordinate() {
         String value = kind == Kind.NUMBER ? term + "::float8" : "date_part('epoch', " + term + ")";
         return "nullif(nullif(nullif(" + value + ", 'NaN'), 'Infinity'), '-Infinity')";
     }
 
     /** A finite number as a decimal in SQL, or NULL. */
-    String exact() {
+    public String exact() {
         return "CASE WHEN " + coordinate() + " IS NOT NULL THEN " + term + "::numeric END";
     }
 }

@@ -1,4 +1,4 @@
-package io.landfall.bot.picture;
+package io.landfall.bot.totals;
 
 import io.landfall.bot.database.RowReader;
 import java.sql.Connection;
@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Asks one connection. */
-record Queries(Connection connection) {
-    <T> List<T> rows(String sql, RowReader<T> reader, Object... arguments) throws SQLException {
+public record Queries(Connection connection) {
+    public <T> List<T> rows(String sql, RowReader<T> reader, Object... arguments) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (int i = 0; i < arguments.length; i++) {
                 statement.setObject(i + 1, arguments[i]);

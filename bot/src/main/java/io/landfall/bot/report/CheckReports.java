@@ -1,0 +1,130 @@
+package io.landfall.bot.report;
+
+import io.landfall.bot.database.Database;
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.dataset.Histories;
+import io.landfall.bot.web.PageChanges;
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.total.Outdating;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.ledger.LedgerFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Reads each new change once, in the background, and notes the reports of several files that its effect outdates. */
+public final class CheckReports {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final int MAX_CHANGES_AT_ONCE = 200;
+    private static final int MAX_CAUSES = 500;
+
+    private final Database database;
+    private final Reports reports;
+    private final Histories histories;
+    private final LedgerFiles hdfs;
+    private final PageChanges pages;
+
+    /** Takes its parts. */
+    public CheckReports(Database database, Reports reports, Histories histories, LedgerFiles hdfs, PageChanges pages) {
+        this.database = database;
+        this.reports = reports;
+        this.histories = histories;
+        this.hdfs = hdfs;
+        this.pages = pages;
+    }
+
+    private record Open(String id, long checked, Outdating outdating, List<Outdating.Cause> causes) {}
+
+    /** Returns when to do it again. */
+    public Duration checkNew() {
+        boolean hasMore = false;
+        for (String dataset : database.inTransaction(transaction -> transaction.query(
+                "select distinct dataset from report where checked_change is not null", row -> row.getString(1)))) {
+            long known = histories.read(dataset, DatasetState::number).orElse(0L);
+            List<Open> open =
+                    known == 0 ? List.of() : database.inTransaction(transaction -> open(transaction, dataset, known));
+            try {
+                hasMore |= !open.isEmpty() && check(dataset, open);
+            } catch (IOException e) {
+                throw new UncheckedIOException("the reports of " + dataset + " can't be compared with its changes", e);
+            }
+        }
+        return hasMore ? Duration.ZERO : INTERVAL;
+    }
+
+    private List<Open> open(Transaction transaction, String dataset, long newest) {
+        List<Open> open = new ArrayList<>();
+        for (Map.Entry<String, Long> each : transaction.query(
+                "select report_id, checked_change from report where dataset = ? and checked_change <> ?",
+                row -> Map.entry(row.getString(1), row.getLong(2)),
+                dataset,
+                newest)) {
+            EventData.ReportReady report =
+                    reports.find(transaction, each.getKey()).orElseThrow().report();
+            open.add(new Open(
+                    each.getKey(),
+                    each.getValue(),
+                    reports.outdating(transaction, report).orElseThrow(),
+                    reports.causes(transaction, report).orElseThrow()));
+        }
+        return open;
+    }
+
+    /** Returns whether changes are left. */
+    private boolean check(String dataset, List<Open> open) throws IOException {
+        long newest = histories.readNewest(dataset, DatasetState::number);
+        long oldest = open.stream().mapToLong(Open::checked).min().orElseThrow();
+        long last = Math.min(newest, oldest + MAX_CHANGES_AT_ONCE);
+        Map<String, List<Outdating.Cause>> found = new HashMap<>();
+        for (long number = oldest + 1; number <= last; number++) {
+            Change change = new History(hdfs, dataset).change(number).orElseThrow();
+            open.stream()
+                    .filter(report -> report.checked() < change.number())
+                    .forEach(report -> found.computeIfAbsent(report.id(), any -> new ArrayList<>())
+                            .addAll(histories
+                                    .read(dataset, state -> report.outdating().by(change, state))
+                                    .orElseThrow()));
+        }
+        for (Open report : open) {
+            if (report.checked() > newest) { // HDFS was restored, and its numbers will be used again
+                keep(
+                        report,
+                        newest,
+                        histories
+                                .read(dataset, state -> report.outdating().by(state))
+                                .orElseThrow());
+            } else if (report.checked() < last) {
+                keep(report, last, found.getOrDefault(report.id(), List.of()));
+            }
+        }
+        return last < newest;
+    }
+
+    private void keep(Open report, long checked, List<Outdating.Cause> more) {
+        // Withdrawals are never cut off: the page hides their rows.
+        List<Outdating.Cause> causes = Stream.concat(report.causes().stream(), more.stream())
+                .distinct()
+                .sorted(Comparator.comparing(cause -> cause.kind() != Outdating.Kind.WITHDRAWN))
+                .limit(MAX_CAUSES)
+                .toList();
+        database.change(transaction -> transaction.update(
+                "update report set checked_change = ?, causes = ? where report_id = ? and checked_change = ?",
+                checked,
+                Json.text(causes),
+                report.id(),
+                report.checked()));
+        if (!causes.equals(report.causes())) {
+            pages.touch();
+        }
+    }
+}
