@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,17 +63,21 @@ public record Outdating(ReportBasis basis, LocalDate lastDay, boolean hasAllFile
                 && (isDated()
                         || !LocalDate.ofInstant(change.cause().at(), ZoneOffset.UTC)
                                 .isAfter(lastDay));
+        Map<String, Integer> read = basis.generations();
+        Predicate<Version> isShown = version -> takesArrivals || wasRead(version) || cameBy(version, read);
         Map<String, Cause> causes = new LinkedHashMap<>();
         for (Version now : change.versions()) {
             Optional<Version> old = Optional.ofNullable(before.get(now.id())).filter(Outdating::isAccepted);
-            if (old.isPresent() && (takesArrivals || wasRead(old.get())) && differs(old.get(), now)) {
+            if (old.isPresent() && isShown.test(old.get()) && differs(old.get(), now)) {
                 causes.put(now.path(), cause(now, state));
-            } else if (old.isEmpty() && isAccepted(now) && (takesArrivals || wasRead(now))) {
+            } else if (old.isEmpty()
+                    && isAccepted(now)
+                    && (isShown.test(now) || (!hasAllFiles && read.containsKey(now.path())))) {
                 causes.putIfAbsent(now.path(), cause(Kind.ARRIVED, now));
             }
         }
         displaced.stream()
-                .filter(version -> takesArrivals || wasRead(version))
+                .filter(isShown)
                 .forEach(version -> causes.putIfAbsent(version.path(), cause(Kind.DISPLACED, version)));
         return List.copyOf(causes.values());
     }
@@ -158,6 +163,12 @@ public record Outdating(ReportBasis basis, LocalDate lastDay, boolean hasAllFile
 
     private boolean wasRead(Version version) {
         return basis.keys().contains(version.stored().file().key());
+    }
+
+    /** A version may have been processed again without an effect, and so have another generation than the one that was read. */
+    private static boolean cameBy(Version version, Map<String, Integer> generations) {
+        String[] id = version.id().split("-g", 2);
+        return Integer.parseInt(id[1]) <= generations.getOrDefault(id[0], 0);
     }
 
     private static boolean isAccepted(Version version) {
