@@ -1,5 +1,6 @@
 package io.landfall.report.job;
 
+import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormCheck;
@@ -78,7 +79,12 @@ public final class OpenForm implements AutoCloseable {
                 new ReportBinding(declared.form(), columns, declared.options(), declared.when(), Optional.empty()));
     }
 
+    /** A time of day says that the rows are a recording, and stays. */
     private static ReportBinding dated(ReportBinding declared, DatasetContract contract) {
+        int bound = contract.indexOf(declared.column("time").orElse(""));
+        if (bound >= 0 && contract.columns().get(bound).type() instanceof ColumnType.Time) {
+            return declared;
+        }
         Map<String, String> columns = new TreeMap<>(declared.columns());
         ReportPlan.timeOf(contract).ifPresent(time -> columns.put("time", time));
         return new ReportBinding(
