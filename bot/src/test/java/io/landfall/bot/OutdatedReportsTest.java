@@ -9,9 +9,15 @@ import io.landfall.contract.event.EventData.Document;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.message.Message;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Successor;
 import io.landfall.contract.text.Glob;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,6 +42,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reports of January, while the files of January and February change. */
 class OutdatedReportsTest {
@@ -50,13 +58,14 @@ class OutdatedReportsTest {
     private FileRef north;
     private FileRef south;
     private FileRef february;
+    private boolean namesChanges = true;
 
     @BeforeEach
     void start() throws Exception {
         offices = new Offices(folder, Offices.CONTRACT);
-        north = offices.store("north.csv", "North", "2026-01-10", 1, 100.10);
-        south = offices.store("south.csv", "Юг", "2026-01-20", 1, 2000);
-        february = offices.store("february.csv", "North", "2026-02-10", 1, 5);
+        north = seal(TestEvents.file("north.csv"), "2026-01-10");
+        south = seal(TestEvents.file("south.csv"), "2026-01-20");
+        february = seal(TestEvents.file("february.csv"), "2026-02-10");
         offices.look();
     }
 
@@ -65,16 +74,18 @@ class OutdatedReportsTest {
         offices.close();
     }
 
-    @Test
-    void marksAReportOnlyForFilesOfItsDaysAndShowsWhatMoved() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void marksAReportOnlyForFilesOfItsDaysAndShowsWhatMoved(boolean hasNumber) throws Exception {
+        namesChanges = hasNumber;
         report("r1", JANUARY, List.of(north, south, february), true, "North 100.10", "South 2000", "Total 2100.10");
         FileRef other = changed(february);
-        offices.store("march.csv", "North", "2026-03-01", 1, 5);
+        seal(TestEvents.file("march.csv"), "2026-03-01");
         take("failed", TestEvents.failed(next(south), "damaged").data());
         assertThat(page("/reports")).doesNotContain(MARK);
 
         FileRef corrected = changed(north);
-        FileRef late = offices.store("east.csv", "North", "2026-01-31", 1, 7);
+        FileRef late = seal(TestEvents.file("east.csv"), "2026-01-31");
         assertThat(page("/reports")).containsOnlyOnce(MARK).contains("/reports/r1/again");
         assertThat(changes("r1"))
                 .contains("north.csv was corrected", "east.csv arrived later")
@@ -103,15 +114,37 @@ class OutdatedReportsTest {
                         "Total Amount 2,100.10 2,097.05 -3.05")
                 .doesNotContain("South");
 
-        offices.sql("update landfall.climate_daily set day = '2026-01-15' where day = '2026-02-10'");
-        changed(other);
+        seal(next(other), "2026-01-15");
         assertThat(changes("r2")).contains("february.csv was corrected");
+    }
+
+    @Test
+    void goesByTheEffectOfAChangeAndNotByItsFile() throws Exception {
+        report("r1", JANUARY, List.of(north, south), true, "Total 1");
+        seal(next(north), "2026-02-01");
+        assertThat(page("/reports")).doesNotContain(MARK);
+
+        history()
+                .commit(
+                        Change.Kind.ANSWER,
+                        offices.lone.clock.instant(),
+                        List.of(),
+                        List.of(new Change.Rows(south.key(), RowSet.ALL, RowSet.NONE, RowSet.NONE)),
+                        List.of(),
+                        effect("2026-01-20"));
+        assertThat(changes("r1"))
+                .contains("south.csv has other rows that count now")
+                .doesNotContain("north.csv");
     }
 
     @Test
     void comparesAfterAWithdrawalWithoutItsRowsUntilItsCopiesAreErased() throws Exception {
         Path workbook = report("r1", JANUARY, List.of(north, south), true, "North 100", "Secret 20", "Total 120");
         assertThat(page("/reports")).doesNotContain(MARK);
+        commit(
+                TestHistory.entry(next(south), "", 0, offices.lone.clock.instant())
+                        .withdrawn(),
+                "2026-01-20");
         take("gone", new EventData.FileWithdrawn(next(south), "it has names", TestEvents.BEGIN));
         Files.delete(workbook);
         report("r2", again("r1"), List.of(north), true, "North 100", "Total 100");
@@ -138,10 +171,11 @@ class OutdatedReportsTest {
                         .data());
         assertThat(page("/reports")).doesNotContain(MARK);
 
-        take(
-                "replaced",
-                new EventData.FileWithdrawn(
-                        next(south), Message.of("replace.replaced").with("file", "south [2].csv"), TestEvents.BEGIN));
+        FileRef copy = seal(TestEvents.file("south [2].csv"), "2026-01-20");
+        commit(
+                TestHistory.entry(next(south), "", 0, offices.lone.clock.instant())
+                        .replacedBy(new Successor(copy, copy.key(), "")),
+                "2026-01-20");
         assertThat(changes("some")).contains("None of its files has changed");
         assertThat(changes("lost")).contains("south.csv was replaced by south [2].csv");
         assertThat(page("/files/" + south.key())).contains(MARK);
@@ -188,9 +222,42 @@ class OutdatedReportsTest {
     }
 
     private FileRef changed(FileRef file) {
-        take(next(file).key(), TestEvents.sealed(next(file)).data());
-        offices.sql("update landfall.files set generation = generation + 1 where file_id = ?", file.fileId());
-        return next(file);
+        return seal(
+                next(file),
+                history()
+                        .state
+                        .version(file.key())
+                        .flatMap(version -> version.facts().span())
+                        .orElseThrow()
+                        .first()
+                        .toLocalDate()
+                        .toString());
+    }
+
+    private FileRef seal(FileRef file, String day) {
+        offices.lone.clock.pass(Duration.ofSeconds(1));
+        commit(TestHistory.entry(file, "North", 1, offices.lone.clock.instant()), day);
+        return file;
+    }
+
+    private void commit(LedgerEntry.Builder entry, String day) {
+        Effect effect = effect(day);
+        history()
+                .seal(
+                        entry.build(),
+                        new Version.Facts("North", effect.slices().get(0).span(), Optional.empty(), Optional.empty()),
+                        effect);
+    }
+
+    private static Effect effect(String day) {
+        Span span = new Span(
+                LocalDate.parse(day).atStartOfDay(), LocalDate.parse(day).atStartOfDay());
+        return new Effect(
+                List.of(new Effect.Slice("North", day.substring(0, 7), Optional.of(span), 0, 1, 0, List.of())));
+    }
+
+    private TestHistory history() {
+        return offices.lone.job.history(Offices.DATASET);
     }
 
     private void take(String id, EventData data) {
@@ -225,6 +292,8 @@ class OutdatedReportsTest {
         Map<String, Object> record = new HashMap<>(Map.of(
                 "madeFrom",
                 Map.of(
+                        "change",
+                        hasCoverage && namesChanges ? history().state.number() : 0,
                         "files",
                         files.stream().map(file -> Map.of("key", file.key())).toList())));
         if (hasCoverage) {
@@ -279,6 +348,7 @@ class OutdatedReportsTest {
     }
 
     private String page(String path) throws Exception {
+        offices.lone.job.follow(Offices.DATASET);
         offices.lone.bot.readReports().readNew();
         offices.lone.bot.checkReports().checkNew();
         HttpResponse<String> answer = offices.ask("GET", path, "");

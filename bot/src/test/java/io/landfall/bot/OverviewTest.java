@@ -78,7 +78,7 @@ class OverviewTest {
     }
 
     @Test
-    void saysWhenATotalMixesCurrencies() throws Exception {
+    void neverAddsDifferentCurrencies() throws Exception {
         try (Offices offices = new Offices(
                 folder,
                 Offices.CONTRACT.replace(
@@ -88,7 +88,8 @@ class OverviewTest {
                     "alter table landfall.climate_daily add currency text; update landfall.climate_daily set currency = (array['EUR', 'eur', 'USD'])[_row]");
 
             assertThat(offices.overview())
-                    .contains("«Amount» mix different currencies or units (2,000.50 EUR; 1,000.25 USD)");
+                    .contains("Amount, EUR , all periods 2,000.50 2 rows", "(2,000.50 EUR; 1,000.25 USD)")
+                    .doesNotContain("3,000.75");
         }
     }
 

@@ -22,6 +22,7 @@ import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.total.TotalRules;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.LinkedHashMap;
@@ -91,7 +92,7 @@ public final class LinkPage implements WebFeature {
     private void show(Visit visit) throws IOException, InterruptedException {
         DatasetContract contract = visit.contract();
         Optional<SenderTotals> sums =
-                totals.of(contract, contract.overview().total()).totals();
+                totals.of(contract, TotalRules.of(contract).total()).totals();
         Known known = database.inTurn(transaction -> read(transaction, visit, sums));
         Pages.show(
                 visit.context(),

@@ -5,6 +5,7 @@ import io.landfall.bot.text.Texts;
 import io.landfall.bot.totals.KeptTotals;
 import io.landfall.bot.totals.SenderTotals;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.schedule.Delivery;
 import io.landfall.contract.schedule.DeliveryRules;
 import java.time.Instant;
@@ -104,7 +105,7 @@ public final class DeliveryGrid {
     /** Empty while it may lack a stored file: a slow publisher must not make a sender late. */
     public static Optional<DeliveryGrid> upToDate(
             Transaction transaction, DatasetContract contract, KeptTotals totals, Instant now) {
-        KeptTotals.Known known = totals.of(contract, contract.overview().total());
+        KeptTotals.Known known = totals.of(contract, TotalRules.of(contract).total());
         return known.totals().filter(sums -> !known.isBehind()).map(sums -> of(transaction, contract, sums, now));
     }
 

@@ -11,6 +11,7 @@ import io.landfall.bot.totals.KeptTotals;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.total.TotalRules;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,7 @@ public final class DeliveryPage implements WebFeature {
                 .filter(number -> number.matches("\\d{1,8}"))
                 .map(Integer::valueOf)
                 .orElse(0);
-        KeptTotals.Known known = totals.of(contract, contract.overview().total());
+        KeptTotals.Known known = totals.of(contract, TotalRules.of(contract).total());
         Pages.show(
                 context,
                 "senders/page",

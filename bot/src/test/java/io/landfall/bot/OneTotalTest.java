@@ -1,0 +1,280 @@
+package io.landfall.bot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.bot.text.Texts;
+import io.landfall.bot.totals.FileTotals;
+import io.landfall.bot.totals.KeptFileTotals;
+import io.landfall.chat.Browser;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The overview, Totals and receipts date and add rows alike, and have the same remarks. */
+@SuppressWarnings("NullAway.Init") // each test starts with a contract of its own
+class OneTotalTest {
+    private static final String CONTRACT = """
+            apiVersion: v3.1.0
+            kind: DataContract
+            id: climate-daily
+            name: Sales
+            version: 1.0.0
+            status: active
+            schema:
+              - name: rows
+                properties:
+                  - {name: day, logicalType: date}
+                  - {name: booked, logicalType: timestamp, logicalTypeOptions: {defaultTimezone: Europe/Moscow}}
+                  - {name: item, logicalType: string}
+                  - {name: amount, physicalName: Amount, logicalType: number}
+                  - {name: price, physicalName: Price, logicalType: integer}
+            customProperties:
+              - {property: landfall.senders, value: [{name: North}, {name: South}, {name: East}]}
+              - {property: landfall.report, value: {form: table-totals, columns: {time: booked}}}
+              - {property: landfall.overview, value: {category: item, %s}}
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private Offices offices;
+    private TestHistory history;
+    private int files;
+
+    @AfterEach
+    void stop() {
+        offices.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "additions"})
+    void datesRowsByTheColumnOfTheReportInItsZoneAndFollowsEndedRows(String series) throws Exception {
+        start(series, "");
+        store("North", "2025-03-31T23:00", "", "('Tea', 1, 1)");
+        Version april = store("North", "2025-04-01T01:00", "", "('Tea', 20, 1), ('Jam', 300, 1)");
+
+        assertThat(overview())
+                .contains("April 2025 March 2025 all periods", "320 2 rows 1 1 row 321 3 rows")
+                .doesNotContain("remark");
+        assertThat(totals("")).contains("March 2025 1 1 April 2025 2 320 Total 3 321");
+        assertThat(receipt(april).first()).contains(LocalDate.of(2025, 4, 1));
+
+        offices.sql("delete from landfall.climate_daily where item = 'Jam'; update landfall.files set rows = rows");
+        assertThat(overview()).contains("all periods 21 2 rows");
+        assertThat(receipt(april).sums()).containsExactly(Map.entry("amount", new BigDecimal(20)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "additions"})
+    void saysThatAmountsThatWereTextAreMissing(String series) throws Exception {
+        start(series, "");
+        String older = "a".repeat(64);
+        offices.hdfs.write(
+                Layout.contract(Offices.DATASET, older),
+                CONTRACT.formatted("").replace("logicalType: number", "logicalType: string"));
+        store("North", "2026-01-10T12:00", older, "('Tea', null::int, 1)");
+        store("North", "2026-02-10T12:00", "", "('Tea', 20, 1)");
+
+        assertThat(List.of(overview(), totals("")))
+                .allSatisfy(
+                        page -> assertThat(page)
+                                .contains(
+                                        "Values of Amount may be wrong or missing: they had another type, unit or formula in 1.csv."));
+        assertThat(totals("&sum=price")).contains("Total 2 2").doesNotContain("may be wrong");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "additions"})
+    void marksEachTotalWithAnUnusualFileUntilItIsConfirmed(String series) throws Exception {
+        start(series, "");
+        store("North", "2026-01-10T12:00", "", "('Tea', 7, 1)");
+        Version kopecks = store("North", "2026-02-10T12:00", "", "('Tea', 700, 1)");
+        store("South", "2026-02-10T12:00", "", "('Tea', 9, 1)");
+        change(unusual(kopecks));
+        offices.ask("POST", "/files/" + kopecks.id() + "/dismiss", "");
+
+        String remark = "Includes files that are in doubt and not confirmed: 2.csv.";
+        assertThat(overview())
+                .contains(
+                        "North 700 1 row see the remark " + remark + " 7 1 row 707 2 rows see the remark",
+                        "South 9 1 row missing 9 1 row East");
+        assertThat(totals("")).contains(remark);
+
+        change(kopecks);
+        assertThat(overview() + totals("")).doesNotContain("in doubt");
+    }
+
+    @Test
+    void namesFilesThatWaitOrThatPostgresLacks() throws Exception {
+        start("additions", "");
+        store("North", "2026-02-10T12:00", "", "('Tea', 7, 1)");
+        store("South", "2026-02-10T12:00", "", "('Tea', 9, 1)");
+        Version held = store("East", "2026-02-10T12:00", "", "('Tea', 700, 1)");
+        change(held.with(Decision.first(held.id())));
+        offices.sql(
+                "delete from landfall.climate_daily where _file > 1; update landfall.files set status = 'unpublished' where _file > 1");
+
+        assertThat(List.of(overview(), totals("")))
+                .allSatisfy(page ->
+                        assertThat(page).contains("wait for an answer: 3.csv.", "are not in the database: 2.csv."));
+    }
+
+    @Test
+    void takesEachSendersLastSnapshot() throws Exception {
+        snapshots("means: {price: amount}");
+
+        assertThat(overview())
+                .contains(
+                        "all periods 40 2 rows",
+                        "North 30 1 row 50 1 row 30 1 row",
+                        "without a snapshot in the period: East.",
+                        "except: South (2026-02-05)");
+        assertThat(totals(""))
+                .contains("January 2026 1 50 February 2026 2 40 Total 2 40", "Tea 1 30 Oil 1 10 Total 2 40")
+                .doesNotContain("Jam");
+        assertThat(totals("&month=2026-01")).contains("Tea 1 50 Total 1 50");
+        assertThat(totals("&sum=price")).contains("Price (weighted mean)", "Tea 1 2.00 Oil 1 6.00 Total 2 3.00");
+    }
+
+    @Test
+    void endsAUnitThatTheLastSnapshotLacks() throws Exception {
+        snapshots("per: {amount: [item]}");
+
+        assertThat(overview()).contains("Amount, Tea , all periods 30 1 row", "(30 Tea; 10 Oil; 0 Jam)");
+        assertThat(totals("&unit=in-Oil")).contains("Oil 1 10 Total 1 10");
+    }
+
+    @Test
+    void takesEachSendersLastValue() throws Exception {
+        start("", "last: [amount]");
+        Version north = store("North", "2026-02-09T12:00", "", "('Jam', 100, 1), ('Tea', 30, 1)");
+        offices.sql("update landfall.climate_daily set booked = booked - interval '1 hour' where item = 'Jam'");
+        store("North", "2026-02-10T12:00", "", "('Tea', null::int, 1)");
+        store("South", "2026-01-05T12:00", "", "('Tea', 10, 1)");
+
+        assertThat(overview()).contains("Amount (last value) , all periods 40 2 rows");
+        assertThat(totals("")).contains("Tea 2 40 Total 2 40");
+        assertThat(receipt(north).sums()).containsExactly(Map.entry("amount", new BigDecimal(30)));
+    }
+
+    @Test
+    @Tag("long")
+    void fitsEveryScreen() throws Exception {
+        snapshots("per: {amount: [item]}");
+        change(unusual(history.state.counting().get(2)));
+        offices.look();
+        try (Browser browser = Browser.start(folder.resolve("browser"), false)) {
+            for (String language : Texts.LANGUAGES) {
+                browser.driver().get(offices.address(Offices.PAGE + "/overview"));
+                browser.driver().executeScript("document.cookie = 'language=' + arguments[0]", language);
+                browser.driver().navigate().refresh();
+                browser.await("#by-sender summary").click();
+                assertThat(PageFit.problems(browser, "remarks-" + language)).isEmpty();
+            }
+        }
+    }
+
+    private void snapshots(String overview) throws Exception {
+        start("snapshots", overview);
+        store("North", "2026-01-27T12:00", "", "('Tea', 50, 1)");
+        store("North", "2026-02-01T12:00", "", "('Tea', 100, 1), ('Jam', 7, 1)");
+        store("North", "2026-02-09T12:00", "", "('Tea', 30, 2)");
+        store("South", "2026-02-05T12:00", "", "('Oil', 10, 6)");
+        offices.sql("update landfall.climate_daily set booked = null");
+    }
+
+    private void start(String series, String overview) throws Exception {
+        offices = new Offices(
+                folder,
+                CONTRACT.formatted(overview)
+                        + (series.isEmpty() ? "" : "  - {property: landfall.series, value: " + series + "}\n"));
+        history = offices.lone.job.history(Offices.DATASET);
+        offices.sql(
+                Files.readString(Path.of("../publish/src/main/resources/io/landfall/publish/postgres/versions.sql")));
+        offices.sql("alter table landfall.climate_daily add booked timestamptz, add item text, add price bigint");
+    }
+
+    /** Seals and publishes rows of item, amount and price that were booked at a time in Moscow. */
+    private Version store(String sender, String time, String contract, String rows) {
+        files++;
+        FileRef file = TestEvents.file(files + ".csv");
+        LocalDateTime booked = LocalDateTime.parse(time);
+        history.seal(
+                TestHistory.entry(file, sender, 1, offices.lone.clock.instant())
+                        .contract("1.0.0", contract)
+                        .build(),
+                new Version.Facts(sender, Optional.of(new Span(booked, booked)), Optional.of(booked), Optional.empty()),
+                Effect.NONE);
+        offices.lone.job.follow(Offices.DATASET);
+        offices.sql(
+                "insert into landfall.files values (?, ?, ?, ?, 1, 'sealed', 1, 0, now(), now(), '1.0.0', now())",
+                files,
+                Offices.DATASET,
+                file.name(),
+                file.fileId());
+        offices.sql("insert into landfall.parameters values (?, 'landfall.sender', ?)", files, sender);
+        offices.sql("insert into landfall._versions (_file, as_of, complete) values (?, ?, true)", files, booked);
+        offices.sql(
+                "insert into landfall.climate_daily select '2020-01-01', a, ?, 1, ?::timestamptz, i, p from (values "
+                        + rows + ") t(i, a, p)",
+                files,
+                time + "+03");
+        return history.state.version(file.key()).orElseThrow();
+    }
+
+    private static Version unusual(Version version) {
+        Version.Stored rows = version.stored();
+        return version.with(
+                new Version.Stored(
+                        rows.file(), rows.unit(), rows.sha256(), "", "", "", rows.rows(), rows.sealedAt(), true),
+                version.facts());
+    }
+
+    private void change(Version version) {
+        history.commit(
+                Change.Kind.ANSWER, offices.lone.clock.instant(), List.of(version), List.of(), List.of(), Effect.NONE);
+        offices.lone.job.follow(Offices.DATASET);
+    }
+
+    /** The first request has the totals computed. */
+    private String overview() throws Exception {
+        offices.overview();
+        return offices.overview();
+    }
+
+    private String totals(String choices) throws Exception {
+        return offices.ask("GET", "/pictures/" + Offices.DATASET + "?view=totals" + choices, "")
+                .body()
+                .replaceAll("<[^>]*>", " ")
+                .replaceAll("\\s+", " ");
+    }
+
+    private FileTotals receipt(Version version) {
+        KeptFileTotals kept = offices.lone.bot.parts.fileTotals;
+        DatasetContract contract =
+                offices.lone.bot.parts.datasets.contract(Offices.DATASET).orElseThrow();
+        kept.of(contract, version.stored().file(), Instant.EPOCH);
+        kept.refresh();
+        return kept.of(contract, version.stored().file(), Instant.EPOCH).orElseThrow();
+    }
+}
