@@ -293,10 +293,15 @@ public final class LandfallContestant implements Contestant {
         }
     }
 
-    /** Removes what was measured, and all that the ledger knows of it. */
+    /** Withdraws what was measured last, and removes it. */
     public void forget(String dataset) throws IOException, InterruptedException {
+        for (FileSealed file : events.sealedFiles()) {
+            commands.awaitDone(commands.send(
+                    "withdraw",
+                    dataset,
+                    Map.of("dataset", dataset, "fileId", file.file().fileId(), "reason", "measured")));
+        }
         cleanUp(dataset);
-        system.delete("ledger/" + dataset);
     }
 
     /** Starts the report service; returns its outbox. */

@@ -53,8 +53,8 @@ public final class TopicCommand implements Callable<Integer> {
             schema:
               - name: rows
                 properties:
-                  - {name: station, logicalType: string, required: true}
-                  - {name: time, logicalType: timestamp, required: true, logicalTypeOptions: {format: epoch-millis}}
+                  - {name: station, logicalType: string, required: true%1$s}
+                  - {name: time, logicalType: timestamp, required: true%1$s, logicalTypeOptions: {format: epoch-millis}}
                   - {name: temperature, logicalType: number, logicalTypeOptions: {minimum: -90, maximum: 60}}
                   - {name: humidity, logicalType: number, logicalTypeOptions: {minimum: 0, maximum: 100}}
             customProperties:
@@ -78,6 +78,9 @@ public final class TopicCommand implements Callable<Integer> {
             description = "Messages of each run (default: ${DEFAULT-VALUE}).")
     private int messages;
 
+    @Option(names = "--key", description = "Station and time are a key, of which the last row counts.")
+    private boolean hasKey;
+
     /** Measures the tree below this home. */
     public TopicCommand(Home home, Terminal terminal) {
         this.home = home;
@@ -89,7 +92,11 @@ public final class TopicCommand implements Callable<Integer> {
         if (runs < 1 || messages < 1) {
             throw Refusal.wrongInput("--runs and --messages must be at least 1");
         }
-        return MeasuredSystem.run(home, terminal, MeasuredSystem.contract(TOPIC, CONTRACT), this::measure);
+        String contract = hasKey
+                ? CONTRACT.formatted(", primaryKey: true")
+                        + "  - {property: landfall.publish, value: {sameKey: last}}\n"
+                : CONTRACT.formatted("");
+        return MeasuredSystem.run(home, terminal, MeasuredSystem.contract(TOPIC, contract), this::measure);
     }
 
     private void measure(LandfallContestant landfall) throws Exception {
