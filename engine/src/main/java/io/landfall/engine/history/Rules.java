@@ -83,7 +83,7 @@ public final class Rules {
     }
 
     /** Whether one row counts for each key, unasked. No one is there to answer for an API or a topic. */
-    public boolean displacesByKey(FileRef file) {
+    boolean displacesByKey(FileRef file) {
         return hasSeries()
                 ? !key.isEmpty() && (is(Kind.OVERLAPPING) || file.wasCollected())
                 : sameKey().isPresent();

@@ -1,17 +1,16 @@
 package io.landfall.engine.storage;
 
-import io.landfall.engine.history.rows.RowSummary;
-import java.util.stream.Stream;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.history.rows.RowSummary;
 import io.landfall.engine.layout.Findings;
-import io.landfall.engine.likeness.RowSketch;
 import io.landfall.engine.unusual.Figures;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What became of the ranges of a file.
@@ -23,7 +22,6 @@ import java.util.Optional;
  * @param warnings what its contract's SQL warns of
  * @param findings what its rows show, if its layout comes from head and tail
  * @param figures of its valid rows, if it is compared with earlier files
- * @param sketch what identifies its rows
  * @param summary of its valid rows; empty if it must be read from the parts
  */
 public record FileResult(
@@ -34,11 +32,11 @@ public record FileResult(
         List<Message> warnings,
         Optional<Findings> findings,
         Optional<Figures> figures,
-        Optional<RowSketch> sketch, Optional<RowSummary> summary) {
+        Optional<RowSummary> summary) {
     /** So many of a file's bad rows are shown to people at once. */
-static final int MAX_FIRST_REJECTS = 3;
+    static final int MAX_FIRST_REJECTS = 3;
 
-/** Copies the lists. */
+    /** Copies the lists. */
     public FileResult {
         ranges = List.copyOf(ranges);
         firstRejects = List.copyOf(firstRejects);
@@ -52,7 +50,7 @@ static final int MAX_FIRST_REJECTS = 3;
             List<RejectedLine> firstRejects,
             Optional<Failure> failure,
             List<Message> warnings) {
-        this(file, ranges, firstRejects, failure, warnings, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        this(file, ranges, firstRejects, failure, warnings, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** The same with further findings. */
@@ -60,20 +58,7 @@ static final int MAX_FIRST_REJECTS = 3;
         Findings all = findings.orElse(Findings.NONE).plus(more.orElse(Findings.NONE));
         return all.equals(Findings.NONE)
                 ? this
-                : new FileResult(file, ranges, firstRejects, failure, warnings, Optional.of(all), figures, sketch, summary);
-    }
-
-    /** The same with the sketch of further rows. */
-    public FileResult sketched(Optional<RowSketch> more) {
-        return new FileResult(
-                file,
-                ranges,
-                firstRejects,
-                failure,
-                warnings,
-                findings,
-                figures,
-                sketch.map(own -> more.map(own::plus).orElse(own)).or(() -> more), summary);
+                : new FileResult(file, ranges, firstRejects, failure, warnings, Optional.of(all), figures, summary);
     }
 
     /** The same with the figures of further rows. */
@@ -87,22 +72,30 @@ static final int MAX_FIRST_REJECTS = 3;
                         failure,
                         warnings,
                         findings,
-                        figures.map(own -> own.plus(more.get())).or(() -> more), sketch, summary);
+                        figures.map(own -> own.plus(more.get())).or(() -> more),
+                        summary);
     }
 
     FileResult summarised(Optional<RowSummary> rows) {
-return new FileResult(file, ranges, firstRejects, failure, warnings, findings, figures, sketch, rows);
-}
+        return new FileResult(file, ranges, firstRejects, failure, warnings, findings, figures, rows);
+    }
 
-/** Joins the results of two splits of a file. */
-public FileResult followedBy(FileResult next) {
-return new FileResult(file, Stream.concat(ranges.stream(), next.ranges.stream()).toList(),
-Stream.concat(firstRejects.stream(), next.firstRejects.stream()).limit(MAX_FIRST_REJECTS).toList())
-.plus(findings).plus(next.findings).plusFigures(figures).plusFigures(next.figures)
-.summarised(summary.flatMap(own -> next.summary.map(own::plus)));
-}
+    /** Joins the results of two splits of a file. */
+    public FileResult followedBy(FileResult next) {
+        return new FileResult(
+                        file,
+                        Stream.concat(ranges.stream(), next.ranges.stream()).toList(),
+                        Stream.concat(firstRejects.stream(), next.firstRejects.stream())
+                                .limit(MAX_FIRST_REJECTS)
+                                .toList())
+                .plus(findings)
+                .plus(next.findings)
+                .plusFigures(figures)
+                .plusFigures(next.figures)
+                .summarised(summary.flatMap(own -> next.summary.map(own::plus)));
+    }
 
-/** Rows that no SQL went over. */
+    /** Rows that no SQL went over. */
     public FileResult(FileRef file, List<RangeResult> ranges, List<RejectedLine> firstRejects) {
         this(file, ranges, firstRejects, Optional.empty(), List.of());
     }

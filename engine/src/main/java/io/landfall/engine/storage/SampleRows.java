@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.parquet.example.data.Group;
@@ -137,15 +136,6 @@ public final class SampleRows {
             case BOOLEAN -> row.getBoolean(column, 0);
             default -> row.getString(column, 0);
         };
-    }
-
-    /** Gives the exact text of a column of stored rows, as {@link #kept()} has it. */
-    static Function<Group, Optional<String>> textOf(PrimitiveType type, int column) {
-        Described described = new Described(type);
-        return row -> row.getFieldRepetitionCount(column) == 0
-                ? Optional.empty()
-                : Optional.of(value(row, column, type.getPrimitiveTypeName()))
-                        .map(value -> value instanceof String text ? text : described.text(value));
     }
 
     /** What was collected. */

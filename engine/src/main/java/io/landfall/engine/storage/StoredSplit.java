@@ -1,8 +1,5 @@
 package io.landfall.engine.storage;
 
-import io.landfall.engine.history.rows.RowShape;
-import io.landfall.engine.history.rows.SummariseRows;
-import io.landfall.engine.history.Rules;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.layout.FileRef;
@@ -11,8 +8,10 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.engine.history.Rules;
+import io.landfall.engine.history.rows.RowShape;
+import io.landfall.engine.history.rows.SummariseRows;
 import io.landfall.engine.layout.Findings;
-import io.landfall.engine.likeness.SketchRows;
 import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.parsing.UnitSplit;
 import io.landfall.engine.storage.WriteBehind.PendingFile;
@@ -36,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  * rows: they are kept in memory until the end of their file, which is near, since such files are small.
  */
 public final class StoredSplit {
-    
 
     private final WriteBehind writes;
     private final RowGroupPool groups;
@@ -48,7 +46,7 @@ public final class StoredSplit {
     private @Nullable OpenPart held;
     private @Nullable OpenQuarantine quarantine;
     private @Nullable StoredFile file;
-private @Nullable RowShape shape;
+    private @Nullable RowShape shape;
 
     public StoredSplit(WriteBehind writes, RowGroupPool groups, UnitSplit split, QuarantinePart.Writers rejects) {
         this.rejects = rejects;
@@ -84,8 +82,7 @@ private @Nullable RowShape shape;
     /** Ranges of a file. */
     private static final class StoredFile {
         private final FileRef file;
-        private final SketchRows sketch;
-private final SummariseRows summary;
+        private final SummariseRows summary;
         private final List<StoredRange> ranges = new ArrayList<>();
         private final List<RejectedLine> firstRejects = new ArrayList<>();
         private final Optional<FiguresSampler> sampler;
@@ -94,8 +91,7 @@ private final SummariseRows summary;
         private Findings findings = Findings.NONE;
 
         StoredFile(FileRef file, DatasetContract contract, RowShape shape) {
-this.summary = new SummariseRows(shape, file);
-            this.sketch = new SketchRows(contract);
+            this.summary = new SummariseRows(shape);
             this.sampler = FiguresSampler.of(file, contract);
             this.file = file;
         }
@@ -122,14 +118,13 @@ this.summary = new SummariseRows(shape, file);
         StoredFile of = file;
         if (of == null) {
             shape = shape == null ? new RowShape(new Rules(context.contract())) : shape;
-of = new StoredFile(context.file().file(), context.contract(), shape);
+            of = new StoredFile(context.file().file(), context.contract(), shape);
             file = of;
             files.add(of);
         }
         StoredRange range = of.range(context);
         of.findings = of.findings.plus(batch.findings());
-        of.sketch.add(batch);
-of.summary.add(batch);
+        of.summary.add(batch);
         range.read += batch.rowsRead();
         range.skipped += batch.rowsSkipped();
         range.stored += batch.selected();
@@ -228,7 +223,7 @@ of.summary.add(batch);
             results.add(new FileResult(of.file, ranges, of.firstRejects)
                     .plus(Optional.of(of.findings))
                     .plusFigures(of.sampler.map(FiguresSampler::figures))
-                    .sketched(of.sketch.result()).summarised(of.summary.result()));
+                    .summarised(of.summary.result()));
         }
         return results;
     }

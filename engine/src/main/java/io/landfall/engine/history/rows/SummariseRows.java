@@ -1,37 +1,23 @@
 package io.landfall.engine.history.rows;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.layout.FileRef;
-import io.landfall.engine.history.VersionRows.By;
 import io.landfall.engine.validation.TypedBatch;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Makes the {@link RowSummary} of a file, while its rows are stored or from its parts. */
 public final class SummariseRows {
-    /** Beyond this, repeated keys are looked for in the parts. */
-    private static final int MAX_HASHED_KEYS = 1 << 21;
     /** A summary is a part of the job's state. */
     private static final int MAX_PASSED_SUMS = 5_000;
 
     private final RowShape shape;
     private final DatasetContract contract;
     private final MonthSums months;
-    private final List<long[]> keyHashes = new ArrayList<>();
     private Bounds keys = Bounds.NONE;
     private boolean keysAscend = true;
-    private boolean hashesKeys;
-    private long rows;
     private RowSummary.Delivery delivery = new RowSummary.Delivery(List.of(), Bounds.NONE);
 
-    /** For rows that are being stored. */
-    public SummariseRows(RowShape shape, FileRef file) {
-        this(shape);
-        this.hashesKeys = shape.rules().displacesByKey(file);
-    }
-
-    SummariseRows(RowShape shape) {
+    public SummariseRows(RowShape shape) {
         this.shape = shape;
         this.contract = shape.rules().contract();
         this.months = new MonthSums(shape, shape.sums());
@@ -63,34 +49,13 @@ public final class SummariseRows {
             last = Math.max(last, number);
         }
         keys = new Bounds(first, last);
-        rows += block.size();
-        hashesKeys &= rows <= MAX_HASHED_KEYS;
-        if (hashesKeys) {
-            keyHashes.add(shape.hashes(block, By.KEY).high);
-        } else {
-            keyHashes.clear();
-        }
     }
 
-    private boolean hashesAreDistinct() {
-        long[] seen = new long[2 * Integer.highestOneBit((int) (rows + rows / 2 + 1))];
-        for (long[] hashes : keyHashes) {
-            for (long hash : hashes) {
-                int slot = (int) (hash >>> 1) & (seen.length - 1);
-                for (; seen[slot] != 0; slot = (slot + 1) & (seen.length - 1)) {
-                    if (seen[slot] == (hash | 1)) {
-                        return false;
-                    }
-                }
-                seen[slot] = hash | 1;
-            }
-        }
-        return true;
-    }
-
-    /** Empty if it is large, or if SQL will make other rows of these. */
+    /** Of the batches. Empty if it is large, or if SQL will make other rows of these. */
     public Optional<RowSummary> result() {
-        RowSummary summary = summary();
+        // Validation has rejected the rows that repeat a key.
+        RowSummary summary = summary(contract.preprocess().isEmpty()
+                && contract.fileRules().keys().contains(shape.rules().key()));
         int sums = 0;
         for (RowSummary.Month month : summary.months()) {
             sums += 1 + month.sums().size();
@@ -99,12 +64,16 @@ public final class SummariseRows {
     }
 
     RowSummary summary() {
+        return summary(false);
+    }
+
+    private RowSummary summary(boolean keysAreChecked) {
         return new RowSummary(
                 contract.sha256(),
                 months.result(),
                 shape.rules().key().isEmpty()
                         ? Optional.empty()
-                        : Optional.of(new RowSummary.Keys(keys, keysAscend || (hashesKeys && hashesAreDistinct()))),
+                        : Optional.of(new RowSummary.Keys(keys, keysAscend || keysAreChecked)),
                 contract.fileRules().delivery().isEmpty() ? Optional.empty() : Optional.of(delivery));
     }
 }

@@ -55,7 +55,8 @@ public final class StoredTables {
     }
 
     /** Stores the lines of some files in one part. Their hashes are made of their keys. */
-    public List<LedgerEntry.Builder> store(DatasetContract contract, UnitRef unit, Map<FileRef, Stream<String>> files) throws IOException {
+    public List<LedgerEntry.Builder> store(DatasetContract contract, UnitRef unit, Map<FileRef, Stream<String>> files)
+            throws IOException {
         WrittenPart part = new WrittenPart(contract);
         RowShape shape = new RowShape(new Rules(contract));
         Validation validation = new Validation();
@@ -63,7 +64,7 @@ public final class StoredTables {
         for (Map.Entry<FileRef, Stream<String>> file : files.entrySet()) {
             Iterator<String> lines = file.getValue().iterator();
             List<String> header = List.of(lines.next().split(",", -1));
-            SummariseRows summary = new SummariseRows(shape, file.getKey());
+            SummariseRows summary = new SummariseRows(shape);
             RowCounts rows = RowCounts.NONE;
             while (lines.hasNext()) {
                 StringBuilder text = new StringBuilder();
@@ -72,10 +73,15 @@ public final class StoredTables {
                     text.append(lines.next()).append('\n');
                 }
                 TypedBatch batch = validation.validate(ParsedText.numbered(
-                        contract, header, text.toString().getBytes(StandardCharsets.UTF_8), count + 1, rows.read() + 1));
+                        contract,
+                        header,
+                        text.toString().getBytes(StandardCharsets.UTF_8),
+                        count + 1,
+                        rows.read() + 1));
                 part.write(batch, file.getKey());
                 summary.add(batch);
-                rows = rows.plus(new RowCounts(batch.rowsRead(), batch.selected(), batch.rejected().size(), batch.rowsSkipped()));
+                rows = rows.plus(new RowCounts(
+                        batch.rowsRead(), batch.selected(), batch.rejected().size(), batch.rowsSkipped()));
             }
             counts.put(file.getKey(), rows);
             summaries.put(file.getKey(), summary.result());
@@ -87,8 +93,15 @@ public final class StoredTables {
         counts.forEach((file, rows) -> entries.add(LedgerEntry.of(unit, file)
                 .contract(contract.version(), contract.sha256())
                 .content(Optional.empty(), Sha256.hex(file.key().getBytes(StandardCharsets.UTF_8)))
-                .ranges(List.of(new RangeResult(0, 0, 0, rows, Map.of(),
-                        rows.stored() == 0 ? List.of() : List.of(new Part(Part.Kind.CURATED, path, rows.stored(), bytes.length)))))));
+                .ranges(List.of(new RangeResult(
+                        0,
+                        0,
+                        0,
+                        rows,
+                        Map.of(),
+                        rows.stored() == 0
+                                ? List.of()
+                                : List.of(new Part(Part.Kind.CURATED, path, rows.stored(), bytes.length)))))));
         return entries;
     }
 

@@ -1,16 +1,17 @@
 package io.landfall.engine.history.rows;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static io.landfall.engine.history.rows.StoredDataset.INTEGER;
-import static io.landfall.engine.history.rows.StoredDataset.TEXT;
+import static io.landfall.engine.history.rows.StoredDataset.DATE;
 import static io.landfall.engine.history.rows.StoredDataset.DECIMAL;
 import static io.landfall.engine.history.rows.StoredDataset.DOUBLE;
-import static io.landfall.engine.history.rows.StoredDataset.DATE;
+import static io.landfall.engine.history.rows.StoredDataset.INTEGER;
 import static io.landfall.engine.history.rows.StoredDataset.KEY;
-import static io.landfall.engine.history.rows.StoredDataset.yaml;
-import static io.landfall.engine.history.rows.StoredDataset.read;
-import static io.landfall.engine.history.rows.StoredDataset.contract;
+import static io.landfall.engine.history.rows.StoredDataset.TEXT;
 import static io.landfall.engine.history.rows.StoredDataset.all;
+import static io.landfall.engine.history.rows.StoredDataset.contract;
+import static io.landfall.engine.history.rows.StoredDataset.read;
+import static io.landfall.engine.history.rows.StoredDataset.yaml;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;
@@ -52,8 +53,15 @@ class StoredVersionRowsTest {
 
     private static List<String> slices(Effect effect) {
         return effect.slices().stream()
-                .map(slice -> "%s +%d ~%d -%d %s".formatted(slice.month(), slice.added(), slice.changed(), slice.removed(),
-                        slice.totals().stream().map(total -> total.amount() + total.unit()).toList()))
+                .map(slice -> "%s +%d ~%d -%d %s"
+                        .formatted(
+                                slice.month(),
+                                slice.added(),
+                                slice.changed(),
+                                slice.removed(),
+                                slice.totals().stream()
+                                        .map(total -> total.amount() + total.unit())
+                                        .toList()))
                 .toList();
     }
 
@@ -78,8 +86,9 @@ class StoredVersionRowsTest {
     }
 
     @Test
-    void findsAKeyThatTwoBatchesOfAFileHave() throws IOException {
-        Version file = data.add(KEYED, List.of(IntStream.range(0, 10_001).mapToObj(i -> i % 10_000 + ",,,1"))).get(0);
+    void findsRepeatsOfAKeyThatWasDeclaredLater() throws IOException {
+        Version file = data.add(PLAIN, List.of(IntStream.range(0, 10_001).mapToObj(i -> i % 10_000 + ",,,1")))
+                .get(0);
 
         assertThat(data.warm(KEYED).repeatedKeys(file, false)).isEqualTo(RowSet.of(1));
     }
@@ -93,12 +102,19 @@ class StoredVersionRowsTest {
         String text = new String(whole, StandardCharsets.ISO_8859_1);
         Files.delete(data.part(old));
         if (!damage.equals("missing")) {
-            Files.writeString(data.part(old), damage.equals("cut") ? text.substring(0, 200) : text.replace("first", "fixst"), StandardCharsets.ISO_8859_1);
+            Files.writeString(
+                    data.part(old),
+                    damage.equals("cut") ? text.substring(0, 200) : text.replace("first", "fixst"),
+                    StandardCharsets.ISO_8859_1);
         }
         StoredVersionRows rows = data.cold(KEYED);
 
         assertThat(rows.find(next, By.KEY, data::any, Integer.MAX_VALUE)).isEmpty();
-        assertThat(rows.notes(next)).map(Message::english).singleElement().asString().contains("«file-1.csv» can't be read");
+        assertThat(rows.notes(next))
+                .map(Message::english)
+                .singleElement()
+                .asString()
+                .contains("«file-1.csv» can't be read");
         assertThat(slices(data.cold(KEYED).effect(all(old), all(next)))).containsExactly("2026-03 +1 ~0 -1 [2.00EUR]");
 
         Files.write(data.part(old), whole);
@@ -108,30 +124,43 @@ class StoredVersionRowsTest {
 
     @Test
     void takesMonthsInTheZoneOfTheColumn() throws IOException {
-        DatasetContract zoned = contract(INTEGER,
-                "logicalType: timestamp, logicalTypeOptions: {format: \"yyyy-MM-dd'T'HH:mmXXX\", defaultTimezone: Europe/Berlin}", DOUBLE);
-        Version file = data.add(zoned, "1,2026-02-28T22:30Z,,0.1", "2,2026-03-31T22:30Z,,0.1", "3,2026-04-02T00:00Z,,0.2");
+        DatasetContract zoned = contract(
+                INTEGER,
+                "logicalType: timestamp, logicalTypeOptions: {format: \"yyyy-MM-dd'T'HH:mmXXX\", defaultTimezone: Europe/Berlin}",
+                DOUBLE);
+        Version file =
+                data.add(zoned, "1,2026-02-28T22:30Z,,0.1", "2,2026-03-31T22:30Z,,0.1", "3,2026-04-02T00:00Z,,0.2");
 
         for (StoredVersionRows rows : List.of(data.cold(zoned), data.warm(zoned))) {
-            assertThat(slices(rows.effect(List.of(), all(file)))).containsExactly("2026-02 +1 ~0 -0 [0.1]", "2026-04 +2 ~0 -0 [0.3]");
-            assertThat(rows.span(file.stored())).contains(new Span(LocalDateTime.of(2026, 2, 28, 23, 30), LocalDateTime.of(2026, 4, 2, 2, 0)));
+            assertThat(slices(rows.effect(List.of(), all(file))))
+                    .containsExactly("2026-02 +1 ~0 -0 [0.1]", "2026-04 +2 ~0 -0 [0.3]");
+            assertThat(rows.span(file.stored()))
+                    .contains(new Span(LocalDateTime.of(2026, 2, 28, 23, 30), LocalDateTime.of(2026, 4, 2, 2, 0)));
         }
     }
 
     @Test
     void addsBeyondSixtyFourBitsAndKeepsWhatANarrowerTypeCannotHold() throws IOException {
-        Version file = data.add(PLAIN, List.of(Stream.generate(() -> "1,,,9999999999999999.99").limit(11))).get(0);
+        Version file = data.add(
+                        PLAIN,
+                        List.of(Stream.generate(() -> "1,,,9999999999999999.99").limit(11)))
+                .get(0);
 
         for (DatasetContract today : List.of(PLAIN, contract(INTEGER, DATE, INTEGER))) {
-            assertThat(slices(data.warm(today).effect(all(file), List.of()))).containsExactly(" +0 ~0 -11 [-109999999999999999.89]");
+            assertThat(slices(data.warm(today).effect(all(file), List.of())))
+                    .containsExactly(" +0 ~0 -11 [-109999999999999999.89]");
         }
     }
 
     @Test
     void comparesUnderTheTypesAndColumnsOfToday() throws IOException {
-        Version old = data.add(contract(TEXT, TEXT, DOUBLE),
-                "007,01.03.2026,EUR,0.30000000000000004", "x,01.03.2026,EUR,1", "9,01.03.2026,EUR,123456789.01");
-        DatasetContract today = read(yaml(INTEGER, DATE + ", logicalTypeOptions: {format: dd.MM.yyyy}", DOUBLE).replace("currency", "note"));
+        Version old = data.add(
+                contract(TEXT, TEXT, DOUBLE),
+                "007,01.03.2026,EUR,0.30000000000000004",
+                "x,01.03.2026,EUR,1",
+                "9,01.03.2026,EUR,123456789.01");
+        DatasetContract today = read(yaml(INTEGER, DATE + ", logicalTypeOptions: {format: dd.MM.yyyy}", DOUBLE)
+                .replace("currency", "note"));
         Version next = data.add(today, ",01.03.2026,USD,1", "7,01.03.2026,USD,0.3", "9,01.03.2026,USD,123456789.02");
 
         assertThat(data.warm(today).find(next, By.VALUES, data::any, Integer.MAX_VALUE))
@@ -140,14 +169,15 @@ class StoredVersionRowsTest {
 
     @Test
     void readsPartsOfSqlWithOtherColumnsAndAnotherOrder() throws Exception {
-        DatasetContract sql = read(yaml(INTEGER, DATE, DECIMAL) + "\n--- # sql\nCREATE VIEW result AS SELECT * FROM input;\n");
+        DatasetContract sql =
+                read(yaml(INTEGER, DATE, DECIMAL) + "\n--- # sql\nCREATE VIEW result AS SELECT * FROM input;\n");
         List<Version> files = List.of(data.add(sql, "1,,,", "2,,,"), data.add(sql, "1,,,", "2,,,"));
-        try (Connection duckdb = DriverManager.getConnection("jdbc:duckdb:"); Statement statement = duckdb.createStatement()) {
+        try (Connection duckdb = DriverManager.getConnection("jdbc:duckdb:");
+                Statement statement = duckdb.createStatement()) {
             for (int i = 0; i < 2; i++) {
                 statement.execute("""
                         COPY (SELECT _row + %d AS code, TIMESTAMP '2026-03-01 10:00:00' AS day, 0.125::DECIMAL(4,3) AS amount,
-                            '%s' AS _file_id, 1 AS _generation, _row FROM range(2, 0, -1) t(_row)) TO '%s'"""
-                        .formatted(i, files.get(i).path(), data.part(files.get(i))));
+                            '%s' AS _file_id, 1 AS _generation, _row FROM range(2, 0, -1) t(_row)) TO '%s'""".formatted(i, files.get(i).path(), data.part(files.get(i))));
             }
         }
         StoredVersionRows rows = data.warm(sql);
@@ -167,8 +197,13 @@ class StoredVersionRowsTest {
 
     @Test
     void streamsLargePartsAndPairsRowsThatDifferInOneColumn() throws IOException {
-        Version old = data.add(PLAIN, List.of(IntStream.range(0, 40_000).mapToObj(i -> i + ",2026-03-01,EUR," + i))).get(0);
-        Version next = data.add(PLAIN, List.of(IntStream.range(5, 40_000).mapToObj(i -> i + ",2026-03-01,EUR," + i + (i < 30_000 ? "" : ".01")))).get(0);
+        Version old = data.add(PLAIN, List.of(IntStream.range(0, 40_000).mapToObj(i -> i + ",2026-03-01,EUR," + i)))
+                .get(0);
+        Version next = data.add(
+                        PLAIN,
+                        List.of(IntStream.range(5, 40_000)
+                                .mapToObj(i -> i + ",2026-03-01,EUR," + i + (i < 30_000 ? "" : ".01"))))
+                .get(0);
         StoredVersionRows rows = data.cold(PLAIN);
 
         assertThat(slices(rows.effect(all(old), all(next)))).containsExactly("2026-03 +0 ~10000 -5 [90.00EUR]");
@@ -182,8 +217,10 @@ class StoredVersionRowsTest {
         Version next = data.add(PLAIN, "4,2026-03-04,EUR,4", "2,2026-03-02,EUR,2.5", "1,2026-03-01,EUR,1");
 
         for (DatasetContract today : List.of(PLAIN, KEYED)) {
-            assertThat(data.cold(today).preview(next, old).rows()).map(row -> String.join("|", row))
-                    .containsExactly("≠|2|2026-03-02|EUR|2.00 → 2.50", "+|4|2026-03-04|EUR|4.00", "−|3|2026-03-03|EUR|3.00");
+            assertThat(data.cold(today).preview(next, old).rows())
+                    .map(row -> String.join("|", row))
+                    .containsExactly(
+                            "≠|2|2026-03-02|EUR|2.00 → 2.50", "+|4|2026-03-04|EUR|4.00", "−|3|2026-03-03|EUR|3.00");
         }
     }
 
@@ -196,20 +233,29 @@ class StoredVersionRowsTest {
         Version blank = data.add(monthly, "1,2026-03-01,,1");
         StoredVersionRows rows = data.cold(monthly);
 
-        assertThat(data.warm(monthly).delivery(one.stored())).isPresent()
-                .isEqualTo(rows.delivery(same.stored())).isNotEqualTo(rows.delivery(other.stored()));
+        assertThat(data.warm(monthly).delivery(one.stored()))
+                .isPresent()
+                .isEqualTo(rows.delivery(same.stored()))
+                .isNotEqualTo(rows.delivery(other.stored()));
         assertThat(rows.delivery(blank.stored())).isEmpty();
     }
 
     @Test
     void findsTheRestAfterMostIndexedVersionsHaveExpired() throws IOException {
-        List<Version> all = data.add(PLAIN, Stream.generate(() -> Stream.of("1,2026-03-01,EUR,1")).limit(60).toList());
+        List<Version> all = data.add(
+                PLAIN,
+                Stream.generate(() -> Stream.of("1,2026-03-01,EUR,1")).limit(60).toList());
         StoredVersionRows rows = data.cold(PLAIN);
-        assertThat(rows.find(all.get(0), By.VALUES, data::any, Integer.MAX_VALUE)).hasSize(59);
+        assertThat(rows.find(all.get(0), By.VALUES, data::any, Integer.MAX_VALUE))
+                .hasSize(59);
 
-        rows.know(all.stream().skip(20).map(old -> old.with(old.decision().to(Decision.Status.EXPIRED, ""))).toList());
+        rows.know(all.stream()
+                .skip(20)
+                .map(old -> old.with(old.decision().to(Decision.Status.EXPIRED, "")))
+                .toList());
 
-        assertThat(rows.find(all.get(0), By.VALUES, data::any, Integer.MAX_VALUE)).hasSize(19);
+        assertThat(rows.find(all.get(0), By.VALUES, data::any, Integer.MAX_VALUE))
+                .hasSize(19);
     }
 
     @Test
@@ -217,8 +263,10 @@ class StoredVersionRowsTest {
         FileResult old = Json.read("""
                 {"file":{"dataset":"sales","fileId":"0123456789abcdef","generation":1,"name":"a.csv"},
                 "firstRejects":[],"ranges":[],"warnings":[],"sketch":{"delivery":[],"keys":[],"rows":[1]}}""", FileResult.class);
-        Optional<RowSummary> summary = data.tables.summary(data.add(PLAIN, "1,,,1").stored().file());
-        FileResult next = Json.read(Json.text(old).replaceFirst("\\{", "{\"summary\":" + Json.text(summary) + ","), FileResult.class);
+        Optional<RowSummary> summary =
+                data.tables.summary(data.add(PLAIN, "1,,,1").stored().file());
+        FileResult next = Json.read(
+                Json.text(old).replaceFirst("\\{", "{\"summary\":" + Json.text(summary) + ","), FileResult.class);
 
         assertThat(old.followedBy(next).summary()).isEmpty();
         assertThat(next.followedBy(next).summary().map(RowSummary::rows)).contains(2L);
