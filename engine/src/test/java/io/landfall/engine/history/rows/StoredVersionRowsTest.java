@@ -33,6 +33,7 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -238,6 +239,18 @@ class StoredVersionRowsTest {
                 .isEqualTo(rows.delivery(same.stored()))
                 .isNotEqualTo(rows.delivery(other.stored()));
         assertThat(rows.delivery(blank.stored())).isEmpty();
+    }
+
+    @Test
+    void countsMarksByTheIdOfTheSender() throws IOException {
+        DatasetContract marked = contract(
+                TEXT,
+                DATE,
+                DECIMAL,
+                "senders: [{name: Nord, id: North, column: id, startsWith: N-}, {name: South, column: id, startsWith: S-}]");
+        Version file = data.add(marked, "N-1,,,1", "S-1,,,1", "N-2,,,1", "X-1,,,1", ",,,1");
+
+        assertThat(data.cold(marked).marks(file)).isEqualTo(Map.of("North", 2L, "South", 1L));
     }
 
     @Test
