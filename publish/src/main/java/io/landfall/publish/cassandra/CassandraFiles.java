@@ -2,122 +2,149 @@ package io.landfall.publish.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.landfall.contract.current.FileOrder;
+import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.json.Json;
-import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.publish.targets.Target;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
 
-/** Landfall's own tables in Cassandra that list the files of a dataset: the published ones, and those whose keys are unsettled. */
+/** Landfall's own tables in Cassandra that list the versions of a dataset, and the rows whose keys are unsettled. Both are kept in memory, too. */
 final class CassandraFiles {
-    private static final String SELECT =
-            "SELECT file_id, generation, sealed, parts, file_order FROM landfall_files WHERE dataset = ?";
-
     private final CqlSession session;
-    private final Target.Dataset dataset;
+    private final String dataset;
+    private final Map<String, PublishedFile> files = new HashMap<>();
+    private final List<Touch> touches = new ArrayList<>();
 
-    CassandraFiles(CqlSession session, Target.Dataset dataset) {
+    /** A version that was published. */
+    record PublishedFile(String key, Target.Held held, Instant sealedAt, List<Part> parts, RowSet ended) {
+        RowSet counting() {
+            return RowSet.ALL.minus(ended);
+        }
+
+        PublishedFile with(boolean complete) {
+            return new PublishedFile(key, new Target.Held(held.stamp(), complete), sealedAt, parts, ended);
+        }
+    }
+
+    /** Rows of a version that were written, or that have ended. */
+    record Touch(String key, List<Part> parts, RowSet rows, boolean written) {}
+
+    /** Reads the tables. */
+    CassandraFiles(CqlSession session, String dataset) {
         this.session = session;
         this.dataset = dataset;
-    }
-
-    /** The newest generation of a file that was published; a withdrawn one has no parts. */
-    record PublishedFile(String fileId, int generation, Instant sealedAt, FileOrder order, List<Part> parts) {
-        String key() {
-            return fileId + "-g" + generation;
+        for (Row row : select("landfall_versions")) {
+            PublishedFile file = read(row, "content", PublishedFile.class);
+            files.put(file.key(), file);
         }
+        select("landfall_touched").forEach(row -> touches.add(read(row, "content", Touch.class)));
+        takeOver();
     }
 
-    /** Creates the tables, or adds what they lack. */
     static void prepare(CqlSession session) {
-        session.execute("CREATE TABLE IF NOT EXISTS landfall_files (dataset text, file_id text, generation int,"
-                + " sealed bigint, parts text, file_order text, PRIMARY KEY (dataset, file_id))");
-        if (!session.execute("SELECT * FROM landfall_files LIMIT 1")
-                .getColumnDefinitions()
-                .contains("file_order")) {
-            session.execute("ALTER TABLE landfall_files ADD file_order text");
+        for (String table : List.of("landfall_versions", "landfall_touched")) {
+            session.execute("CREATE TABLE IF NOT EXISTS " + table
+                    + " (dataset text, id text, content text, PRIMARY KEY (dataset, id))");
         }
-        session.execute("CREATE TABLE IF NOT EXISTS landfall_unsettled"
-                + " (dataset text, file_key text, parts text, PRIMARY KEY (dataset, file_key))");
     }
 
-    Optional<PublishedFile> find(String fileId) {
-        return Optional.ofNullable(session.execute(SELECT + " AND file_id = ?", dataset.name(), fileId)
-                        .one())
-                .map(this::file);
+    /** Empties the tables of releases up to 1.1, so that such a release would publish everything again. */
+    private void takeOver() {
+        List<Row> old = selectOld("landfall_files");
+        for (Row row : old) {
+            put(new PublishedFile(
+                    row.getString("file_id") + "-g" + row.getInt("generation"),
+                    new Target.Held("", true),
+                    Instant.EPOCH.plus(row.getLong("sealed"), ChronoUnit.MICROS),
+                    List.of(read(row, "parts", Part[].class)),
+                    RowSet.NONE));
+        }
+        List<Row> unsettled = selectOld("landfall_unsettled");
+        for (Row row : unsettled) {
+            touch(new Touch(
+                    String.valueOf(row.getString("file_key")),
+                    List.of(read(row, "parts", Part[].class)),
+                    RowSet.ALL,
+                    false));
+        }
+        if (!old.isEmpty() || !unsettled.isEmpty()) {
+            Stream.of("landfall_units", "landfall_files", "landfall_unsettled")
+                    .filter(this::exists)
+                    .forEachOrdered(this::clear);
+        }
     }
 
-    /** The files with rows that were sealed since a time, from the first to the last. */
-    List<PublishedFile> since(Instant oldest) {
-        return session.execute(SELECT, dataset.name()).all().stream()
-                .map(this::file)
-                .filter(file -> !file.parts().isEmpty() && !file.sealedAt().isBefore(oldest))
-                .sorted(Comparator.comparing(PublishedFile::order))
-                .toList();
+    private boolean exists(String table) {
+        return session.execute(
+                                "SELECT table_name FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?",
+                                session.getKeyspace().orElseThrow().asInternal(),
+                                table)
+                        .one()
+                != null;
     }
 
-    /** Without {@code sameKey}, a table still has one row for each key: that of the file that was sealed last. */
-    private PublishedFile file(Row row) {
-        String fileId = String.valueOf(row.getString("file_id"));
-        Instant sealedAt = Instant.EPOCH.plus(row.getLong("sealed"), ChronoUnit.MICROS);
-        FileOrder order = dataset.rules().sameKey().isPresent()
-                ? read(row, "file_order", FileOrder.class)
-                : new FileOrder(sealedAt, fileId);
-        return new PublishedFile(
-                fileId, row.getInt("generation"), sealedAt, order, List.of(read(row, "parts", Part[].class)));
+    private List<Row> selectOld(String table) {
+        return exists(table) ? select(table) : List.of();
     }
 
-    void put(LedgerEntry entry) {
-        put(entry, entry.file().generation(), entry.parts(Part.Kind.CURATED));
+    private List<Row> select(String table) {
+        return session.execute("SELECT * FROM " + table + " WHERE dataset = ?", dataset)
+                .all();
     }
 
-    /** Lists a refused file without rows, so that its generation can come again and older ones can't. */
-    void putRefused(LedgerEntry entry) {
-        put(entry, entry.file().generation() - 1, List.of());
+    private void clear(String table) {
+        session.execute("DELETE FROM " + table + " WHERE dataset = ?", dataset);
     }
 
-    private void put(LedgerEntry entry, int generation, List<Part> parts) {
+    Optional<PublishedFile> find(String key) {
+        return Optional.ofNullable(files.get(key));
+    }
+
+    List<PublishedFile> all() {
+        return List.copyOf(files.values());
+    }
+
+    void put(PublishedFile file) {
         session.execute(
-                "INSERT INTO landfall_files (dataset, file_id, generation, sealed, parts, file_order)"
-                        + " VALUES (?, ?, ?, ?, ?, ?)",
-                dataset.name(),
-                entry.file().fileId(),
-                generation,
-                ChronoUnit.MICROS.between(Instant.EPOCH, entry.sealedAt()),
-                Json.text(parts),
-                Json.text(FileOrder.of(entry)));
+                "INSERT INTO landfall_versions (dataset, id, content) VALUES (?, ?, ?)",
+                dataset,
+                file.key(),
+                Json.text(file));
+        files.put(file.key(), file);
     }
 
-    /** Notes a generation before its rows are written or deleted, so that its keys are settled after a crash, too. */
-    void unsettle(String key, List<Part> parts) {
-        if (!parts.isEmpty()) {
+    void remove(String key) {
+        session.execute("DELETE FROM landfall_versions WHERE dataset = ? AND id = ?", dataset, key);
+        files.remove(key);
+    }
+
+    /** Notes rows before they are written or end, so that their keys are settled after a crash, too. */
+    void touch(Touch touch) {
+        if (!touch.parts().isEmpty() && !touch.rows().isEmpty()) {
             session.execute(
-                    "INSERT INTO landfall_unsettled (dataset, file_key, parts) VALUES (?, ?, ?)",
-                    dataset.name(),
-                    key,
-                    Json.text(parts));
+                    "INSERT INTO landfall_touched (dataset, id, content) VALUES (?, ?, ?)",
+                    dataset,
+                    UUID.randomUUID().toString(),
+                    Json.text(touch));
+            touches.add(touch);
         }
     }
 
-    /** The parts of the generations that were noted, by {@code <fileId>-g<generation>}. */
-    Map<String, List<Part>> unsettled() {
-        Map<String, List<Part>> parts = new HashMap<>();
-        for (Row row :
-                session.execute("SELECT file_key, parts FROM landfall_unsettled WHERE dataset = ?", dataset.name())) {
-            parts.put(String.valueOf(row.getString("file_key")), List.of(read(row, "parts", Part[].class)));
-        }
-        return parts;
+    List<Touch> touches() {
+        return List.copyOf(touches);
     }
 
     void markSettled() {
-        session.execute("DELETE FROM landfall_unsettled WHERE dataset = ?", dataset.name());
+        clear("landfall_touched");
+        touches.clear();
     }
 
     private static <T> T read(Row row, String column, Class<T> type) {

@@ -1,91 +1,121 @@
 package io.landfall.publish.cassandra;
 
-import io.landfall.contract.current.KeyRule;
-import io.landfall.contract.dataset.PublishRules.Kept;
-import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.dataset.PublishRules;
+import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.ledger.Part;
 import io.landfall.publish.cassandra.CassandraFiles.PublishedFile;
+import io.landfall.publish.cassandra.CassandraFiles.Touch;
+import io.landfall.publish.targets.ChosenRows;
 import io.landfall.publish.targets.LocalParts;
 import io.landfall.publish.targets.Queries;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Restores the current row of keys that files have overwritten or deleted. Cassandra keeps only the last write of a key, so
- * the other rows come from the parts.
+ * Settles the keys of rows that were written or have ended. A table has room for one row of a key: of those that count, that of the file
+ * that was sealed last. Cassandra keeps only the last write, so the other rows come from the parts.
  */
 final class CassandraKeys {
-    private final SameKey rule;
+    private static final Logger LOG = LoggerFactory.getLogger(CassandraKeys.class);
+    private static final Comparator<PublishedFile> ORDER =
+            Comparator.comparing(PublishedFile::sealedAt).thenComparing(PublishedFile::key);
+
+    private final String key;
+    private final Optional<Duration> last;
     private final CassandraRows rows;
     private final LocalParts parts;
 
-    CassandraKeys(SameKey rule, CassandraRows rows, LocalParts parts) {
-        this.rule = rule;
+    CassandraKeys(PublishRules rules, CassandraRows rows, LocalParts parts) {
+        this.key = rules.cassandra().orElseThrow().key().stream()
+                .map(Queries::quoted)
+                .collect(Collectors.joining(", "));
+        this.last = rules.last();
         this.rows = rows;
         this.parts = parts;
     }
 
-    /**
-     * Writes the current rows of the keys that some generations have.
-     *
-     * @param touched the parts of generations whose rows were written or deleted, by {@code <fileId>-g<generation>}
-     * @param files all whose rows count, sorted
-     * @param last how long rows stay after their file was sealed
-     */
-    void settle(Map<String, List<Part>> touched, List<PublishedFile> files, Optional<Duration> last)
-            throws IOException, InterruptedException, SQLException {
-        boolean onlyAdded =
-                files.stream().filter(file -> touched.containsKey(file.key())).count() == touched.size();
-        List<PublishedFile> contenders =
-                onlyAdded ? new KeyRule(rule).contenders(files, file -> touched.containsKey(file.key())) : files;
-        if (onlyAdded && contenders.size() == 1 && rule.kept() == Kept.LAST) {
+    /** Reads files that are older than the written ones only if the newer ones lack one of the keys. */
+    void settle(List<Touch> touches, List<PublishedFile> files) throws IOException, InterruptedException, SQLException {
+        Set<String> written =
+                touches.stream().filter(Touch::written).map(Touch::key).collect(Collectors.toSet());
+        Optional<PublishedFile> first =
+                files.stream().filter(file -> written.contains(file.key())).min(ORDER);
+        Predicate<PublishedFile> isNew = file -> first.isPresent() && ORDER.compare(file, first.get()) >= 0;
+        List<PublishedFile> newer = files.stream().filter(isNew).toList();
+        if (touches.size() == 1 && newer.size() == 1) {
             return; // the last write was the right one
         }
-        Optional<String> all =
-                keyed(contenders.stream().flatMap(file -> file.parts().stream()).toList());
-        Optional<String> changed =
-                keyed(touched.values().stream().flatMap(List::stream).toList());
-        if (all.isPresent() && changed.isPresent()) {
-            String marked = new KeyRule(rule)
-                    .mark(all.get(), contenders.stream().map(PublishedFile::key).toList());
-            Map<String, Instant> sealed =
-                    contenders.stream().collect(Collectors.toMap(PublishedFile::key, PublishedFile::sealedAt));
-            rows.insert(displaced(marked, changed.get()), sealed, last);
+        Optional<String> touched = select(touches);
+        if (touched.isEmpty()) {
+            return;
+        }
+        // A key whose only touched row is the right one need not be written again.
+        Queries duckdb = new Queries(parts.duckdb());
+        duckdb.update("CREATE OR REPLACE TABLE unsettled AS SELECT " + key
+                + ", if(count(*) = 1, min(concat_ws('/', _file_id, _generation, _row)), '') AS _only FROM "
+                + touched.get() + " GROUP BY " + key);
+        restore(newer);
+        if (!duckdb.numbers("SELECT 1 FROM unsettled LIMIT 1").isEmpty()) {
+            restore(files.stream().filter(isNew.negate()).toList());
+            rows.remove("unsettled");
         }
         parts.forget();
     }
 
-    /** The current rows whose key another row among the changed ones has. */
-    private String displaced(String marked, String changed) {
-        // As texts, since a file that Cassandra refused may have other types.
-        String sameKey = rule.columns().stream()
-                .map(Queries::quoted)
-                .map(name -> "_own." + name + "::VARCHAR = _other." + name + "::VARCHAR")
-                .collect(Collectors.joining(" AND "));
-        return "(SELECT * FROM (" + marked + ") AS _own SEMI JOIN " + changed + " AS _other ON " + sameKey
-                + " AND (_own._file_id, _own._generation, _own._row) <> (_other._file_id, _other._generation, _other._row)"
-                + " WHERE _is_current)";
+    /** Settles the keys that some files have. */
+    private void restore(List<PublishedFile> files) throws IOException, InterruptedException, SQLException {
+        List<PublishedFile> sorted = files.stream()
+                .filter(file -> !file.counting().isEmpty())
+                .sorted(ORDER)
+                .toList();
+        Optional<String> counting = select(sorted.stream()
+                .map(file -> new Touch(file.key(), file.parts(), file.counting(), true))
+                .toList());
+        if (counting.isEmpty()) {
+            return;
+        }
+        String positions = IntStream.range(0, sorted.size())
+                .mapToObj(i -> "('" + sorted.get(i).key() + "', " + i + ")")
+                .collect(Collectors.joining(", "));
+        rows.insert(
+                "(SELECT * FROM " + counting.get() + " JOIN unsettled USING (" + key + ") JOIN (VALUES " + positions
+                        + ") AS _files (_key, _position) ON _file_id || '-g' || _generation = _key QUALIFY row_number() OVER (PARTITION BY "
+                        + key
+                        + " ORDER BY _position DESC, _row DESC) = 1 AND _only <> concat_ws('/', _file_id, _generation, _row))",
+                sorted.stream().collect(Collectors.toMap(PublishedFile::key, PublishedFile::sealedAt)),
+                last);
+        new Queries(parts.duckdb())
+                .update("CREATE OR REPLACE TABLE unsettled AS SELECT * FROM unsettled ANTI JOIN " + counting.get()
+                        + " USING (" + key + ")");
     }
 
-    /** The rows of those parts that are still on HDFS, if they have the key. */
-    private Optional<String> keyed(List<Part> named) throws IOException, InterruptedException, SQLException {
-        List<Part> present = new ArrayList<>();
-        for (Part part : named) {
-            if (parts.isThere(part)) {
-                present.add(part);
-            }
+    /** Some rows, as far as their parts are still on HDFS and have the key of the table. Valid until the next call. */
+    private Optional<String> select(List<Touch> wanted) throws IOException, InterruptedException, SQLException {
+        List<Part> named =
+                wanted.stream().flatMap(touch -> touch.parts().stream()).toList();
+        List<Part> present = parts.present(named);
+        if (present.size() < named.stream().map(Part::path).distinct().count()) {
+            LOG.warn(
+                    "some parts beside {} are no longer on HDFS; rows that only they had stay in Cassandra",
+                    named.get(0).path());
         }
-        if (present.isEmpty()) {
-            return Optional.empty();
-        }
-        String table = parts.rows(present);
-        return parts.columns(table).keySet().containsAll(rule.columns()) ? Optional.of(table) : Optional.empty();
+        List<Part> keyed = rows.withKey(present);
+        return keyed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ChosenRows(
+                                parts,
+                                "settled",
+                                wanted.stream().collect(Collectors.toMap(Touch::key, Touch::rows, RowSet::plus)))
+                        .of(parts.rows(keyed)));
     }
 }

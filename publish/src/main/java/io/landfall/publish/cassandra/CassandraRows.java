@@ -11,9 +11,10 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import com.datastax.oss.driver.api.core.time.TimestampGenerator;
 import io.landfall.contract.dataset.PublishRules.KeyTable;
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
+import io.landfall.publish.targets.ChosenRows;
 import io.landfall.publish.targets.LocalParts;
 import io.landfall.publish.targets.UnpublishableException;
 import java.io.IOException;
@@ -35,14 +36,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes rows of parts into a table of Cassandra, many at the same time. */
 final class CassandraRows {
-    private static final Logger LOG = LoggerFactory.getLogger(CassandraRows.class);
     private static final int IN_FLIGHT = 512;
 
     /** A large row counts as several, so that the rows in flight fit the heap. */
@@ -62,17 +61,22 @@ final class CassandraRows {
         this.parts = parts;
     }
 
-    /** Writes the rows of sealed files. */
-    void insert(List<LedgerEntry> entries, Optional<Duration> last)
+    /** Writes some rows of each file. */
+    void insert(Map<CassandraFiles.PublishedFile, RowSet> files, Optional<Duration> last)
             throws IOException, InterruptedException, SQLException {
         Map<String, Instant> sealed = new HashMap<>();
+        Map<String, RowSet> rows = new HashMap<>();
         Map<String, Part> once = new LinkedHashMap<>();
-        for (LedgerEntry entry : entries) {
-            sealed.put(entry.file().key(), entry.sealedAt());
-            entry.parts(Part.Kind.CURATED).forEach(part -> once.putIfAbsent(part.path(), part));
-        }
+        files.forEach((file, its) -> {
+            sealed.put(file.key(), file.sealedAt());
+            rows.put(file.key(), its);
+            file.parts().forEach(part -> once.putIfAbsent(part.path(), part));
+        });
+        UnaryOperator<String> chosen = rows.values().stream().allMatch(RowSet.ALL::equals)
+                ? UnaryOperator.identity()
+                : new ChosenRows(parts, "inserted", rows)::of;
         for (Part part : once.values()) {
-            insert(parts.rows(List.of(part)), sealed, last);
+            insert(chosen.apply(parts.rows(List.of(part))), sealed, last);
             parts.forget();
         }
     }
@@ -95,7 +99,7 @@ final class CassandraRows {
                         String.join(", ", Collections.nCopies(places.size(), "?"))));
         PreparedStatement clear =
                 session.prepare("DELETE FROM " + quoted(table.table()) + " USING TIMESTAMP ? WHERE " + byKey());
-        read(source, names, "", row -> {
+        read(source, names, ", _file_id, _generation", row -> {
             Instant sealedAt = sealed.get(row.getString("_file_id") + "-g" + row.getInt("_generation"));
             if (sealedAt != null) {
                 List<@Nullable Object> values = new ArrayList<>();
@@ -136,31 +140,31 @@ final class CassandraRows {
         return table.key().stream().map(name -> quoted(name) + " = ?").collect(Collectors.joining(" AND "));
     }
 
-    /** Removes the keys of a generation of a file. Keys that the table can't have are not in it. */
-    void remove(String fileId, int generation, List<Part> old) throws IOException, InterruptedException, SQLException {
-        String statement = "DELETE FROM " + quoted(table.table()) + " WHERE " + byKey();
-        for (Part part : old) {
-            if (!parts.isThere(part)) {
-                LOG.warn("{} is no longer on HDFS; rows that only it had stay in {}", part.path(), table.table());
-                continue;
+    /** The parts whose keys the table can have. */
+    List<Part> withKey(List<Part> all) throws IOException, InterruptedException, SQLException {
+        Map<Map<String, String>, Boolean> known = new HashMap<>();
+        List<Part> keyed = new ArrayList<>();
+        for (Part part : all) {
+            if (known.computeIfAbsent(parts.columns(parts.rows(List.of(part))), schema::takesKeysOf)) {
+                keyed.add(part);
             }
-            String source = parts.rows(List.of(part));
-            if (!schema.takesKeysOf(parts.columns(source))) {
-                continue;
-            }
-            PreparedStatement delete = session.prepare(statement);
-            read(source, table.key(), " WHERE _file_id = '" + fileId + "' AND _generation = " + generation, row -> {
-                List<@Nullable Object> values = new ArrayList<>();
-                for (int i = 1; i <= table.key().size(); i++) {
-                    values.add(value(row, i));
-                }
-                if (schema.fitKey(values)) {
-                    BoundStatement removed = delete.bind(values.toArray());
-                    send(removed, removed);
-                }
-            });
-            parts.forget();
         }
+        return keyed;
+    }
+
+    /** Removes the keys that a table of DuckDB has. */
+    void remove(String source) throws IOException, InterruptedException, SQLException {
+        PreparedStatement delete = session.prepare("DELETE FROM " + quoted(table.table()) + " WHERE " + byKey());
+        read(source, table.key(), "", row -> {
+            List<@Nullable Object> values = new ArrayList<>();
+            for (int i = 1; i <= table.key().size(); i++) {
+                values.add(value(row, i));
+            }
+            if (schema.fitKey(values)) {
+                BoundStatement removed = delete.bind(values.toArray());
+                send(removed, removed);
+            }
+        });
         await();
     }
 
@@ -168,12 +172,11 @@ final class CassandraRows {
         void visit(ResultSet row) throws IOException, InterruptedException, SQLException;
     }
 
-    private void read(String source, List<String> names, String where, RowVisitor visitor)
+    private void read(String source, List<String> names, String moreColumns, RowVisitor visitor)
             throws IOException, InterruptedException, SQLException {
         String columns = LocalParts.forJava(names, parts.columns(source));
         try (Statement statement = parts.duckdb().createStatement();
-                ResultSet rows = statement.executeQuery(
-                        "SELECT " + columns + ", _file_id, _generation FROM " + source + where)) {
+                ResultSet rows = statement.executeQuery("SELECT " + columns + moreColumns + " FROM " + source)) {
             while (rows.next()) {
                 visitor.visit(rows);
             }

@@ -5,17 +5,17 @@ import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import com.datastax.oss.driver.api.core.type.codec.CodecNotFoundException;
-import io.landfall.contract.dataset.PublishRules.Kept;
 import io.landfall.contract.dataset.PublishRules.KeyTable;
-import io.landfall.contract.dataset.PublishRules.SameKey;
-import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.contract.ledger.LedgerEntry.Status;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
 import io.landfall.publish.cassandra.CassandraFiles.PublishedFile;
+import io.landfall.publish.cassandra.CassandraFiles.Touch;
 import io.landfall.publish.targets.LocalParts;
+import io.landfall.publish.targets.PublishedVersion;
 import io.landfall.publish.targets.Target;
 import io.landfall.publish.targets.TargetType;
 import io.landfall.publish.targets.UnpublishableException;
@@ -23,17 +23,18 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tables in Cassandra, with a row for each primary key. Files overwrite and delete their keys as they come, and then
- * {@link CassandraKeys} restores the current rows. It connects when a contract asks for the first table.
+ * Tables in Cassandra, with a row for each primary key. Rows overwrite their keys as they come, and then {@link CassandraKeys} settles
+ * the keys. It connects when a contract asks for the first table.
  */
 public final class CassandraTarget implements Target {
     public static final TargetType TYPE =
@@ -43,6 +44,7 @@ public final class CassandraTarget implements Target {
     private static final long LONGEST_LIFE_SECONDS = 630_720_000;
 
     private final CassandraAddress address;
+    private final Map<String, CassandraFiles> files = new HashMap<>();
     private @Nullable CqlSession session;
 
     CassandraTarget(CassandraAddress address) {
@@ -62,8 +64,6 @@ public final class CassandraTarget implements Target {
             open = address.connect();
             session = open;
             open.execute("CREATE TABLE IF NOT EXISTS landfall_datasets (dataset text PRIMARY KEY, rules text)");
-            open.execute(
-                    "CREATE TABLE IF NOT EXISTS landfall_units (dataset text, unit text, PRIMARY KEY (dataset, unit))");
             CassandraFiles.prepare(open);
         }
         return open;
@@ -90,8 +90,8 @@ public final class CassandraTarget implements Target {
                 .execute("SELECT rules FROM landfall_datasets WHERE dataset = ?", dataset.name())
                 .one();
         if (before == null || !now.equals(before.getString(0))) {
-            session().execute("DELETE FROM landfall_units WHERE dataset = ?", dataset.name());
-            session().execute("DELETE FROM landfall_files WHERE dataset = ?", dataset.name());
+            CassandraFiles listed = new CassandraFiles(session(), dataset.name());
+            listed.all().forEach(file -> listed.put(file.with(false)));
             session().execute("INSERT INTO landfall_datasets (dataset, rules) VALUES (?, ?)", dataset.name(), now);
             return Wanted.ALL;
         }
@@ -99,69 +99,67 @@ public final class CassandraTarget implements Target {
     }
 
     @Override
-    public Set<String> published(String dataset) {
-        Set<String> units = new HashSet<>();
-        session()
-                .execute("SELECT unit FROM landfall_units WHERE dataset = ?", dataset)
-                .forEach(row -> units.add(row.getString(0)));
-        return units;
+    public Map<String, Held> held(Dataset dataset, DatasetState state) {
+        files.remove(dataset.name());
+        return files(dataset).all().stream().collect(Collectors.toMap(PublishedFile::key, PublishedFile::held));
+    }
+
+    private CassandraFiles files(Dataset dataset) {
+        return files.computeIfAbsent(dataset.name(), name -> new CassandraFiles(session(), name));
+    }
+
+    private CassandraRows rows(Dataset dataset, LocalParts parts) {
+        return new CassandraRows(session(), dataset.rules().cassandra().orElseThrow(), parts);
+    }
+
+    /** Rows beyond their lifetime have left by themselves: they are written with the time that they have left. */
+    @Override
+    public void remove(Dataset of, Set<String> keys, Instant kept)
+            throws IOException, InterruptedException, SQLException {
+        Instant alive = lifetime(of).map(Instant.now()::minus).orElse(Instant.MIN);
+        write(() -> {
+            for (String key : keys) {
+                files(of)
+                        .find(key)
+                        .filter(file ->
+                                !file.held().complete() || file.sealedAt().isAfter(alive))
+                        .ifPresent(file -> files(of).touch(new Touch(key, file.parts(), file.counting(), false)));
+                files(of).remove(key);
+            }
+        });
     }
 
     @Override
-    public void publish(Dataset of, List<LedgerEntry> entries, LocalParts parts)
+    public void publish(Dataset of, List<PublishedVersion> versions, LocalParts parts)
             throws IOException, InterruptedException, SQLException {
-        KeyTable table = of.rules().cassandra().orElseThrow();
         write(() -> {
-            CassandraRows rows = new CassandraRows(session(), table, parts);
-            CassandraFiles files = new CassandraFiles(session(), of);
-            List<LedgerEntry> now = new ArrayList<>();
-            for (LedgerEntry entry : entries) {
-                if (removeOlder(entry, files, rows)) {
-                    now.add(entry);
+            CassandraFiles listed = files(of);
+            Map<PublishedFile, RowSet> due = new LinkedHashMap<>();
+            for (PublishedVersion version : versions) {
+                Optional<PublishedFile> before = listed.find(version.key());
+                List<Part> stored = before.isPresent()
+                        ? before.get().parts()
+                        : parts.entry(version.version()).parts(Part.Kind.CURATED);
+                RowSet there = before.map(PublishedFile::counting).orElse(RowSet.NONE);
+                RowSet missing = before.filter(file -> file.held().complete()).isPresent()
+                        ? version.counting().minus(there)
+                        : version.counting();
+                listed.touch(new Touch(version.key(), stored, there.minus(version.counting()), false));
+                listed.touch(new Touch(version.key(), stored, missing, true));
+                PublishedFile file = new PublishedFile(
+                        version.key(),
+                        new Held(version.stamp(), missing.isEmpty()),
+                        version.version().stored().sealedAt(),
+                        stored,
+                        version.ended());
+                listed.put(file);
+                if (!missing.isEmpty()) {
+                    due.put(file, missing);
                 }
             }
-            List<LedgerEntry> sealed = now.stream()
-                    .filter(entry -> entry.status() == Status.SEALED)
-                    .toList();
-            rows.insert(sealed, of.rules().last());
-            now.forEach(files::put);
+            rows(of, parts).insert(due, of.rules().last());
+            due.keySet().forEach(file -> listed.put(file.with(true)));
         });
-    }
-
-    /** Removes the rows of the generation that an entry supersedes; returns whether the entry is newer than what is there. */
-    private static boolean removeOlder(LedgerEntry entry, CassandraFiles files, CassandraRows rows)
-            throws IOException, InterruptedException, SQLException {
-        Optional<PublishedFile> before = files.find(entry.file().fileId());
-        if (before.isPresent()) {
-            PublishedFile old = before.get();
-            if (old.generation() >= entry.file().generation()) {
-                return false;
-            }
-            files.unsettle(old.key(), old.parts());
-            rows.remove(old.fileId(), old.generation(), old.parts());
-        }
-        files.unsettle(entry.file().key(), entry.parts(Part.Kind.CURATED));
-        return true;
-    }
-
-    /** Without transactions, the rows that were written before the refusal must be removed, too. */
-    @Override
-    public void setAside(Dataset of, LedgerEntry entry, LocalParts parts)
-            throws IOException, InterruptedException, SQLException {
-        write(() -> {
-            CassandraRows rows =
-                    new CassandraRows(session(), of.rules().cassandra().orElseThrow(), parts);
-            CassandraFiles files = new CassandraFiles(session(), of);
-            if (removeOlder(entry, files, rows)) {
-                files.putRefused(entry);
-                rows.remove(entry.file().fileId(), entry.file().generation(), entry.parts(Part.Kind.CURATED));
-            }
-        });
-    }
-
-    @Override
-    public void markPublished(Dataset of, String unit) {
-        session().execute("INSERT INTO landfall_units (dataset, unit) VALUES (?, ?)", of.name(), unit);
     }
 
     /** Distinguishes rows that the table refuses from a Cassandra that is down. */
@@ -175,21 +173,19 @@ public final class CassandraTarget implements Target {
         }
     }
 
-    /** Settles the keys. Rows expire by themselves: they are written with the time that they have left. */
     @Override
-    public void finish(Dataset of, Instant kept, LocalParts parts)
+    public void finish(Dataset of, boolean keysStay, LocalParts parts)
             throws IOException, InterruptedException, SQLException {
-        KeyTable table = of.rules().cassandra().orElseThrow();
-        SameKey rule = of.rules().sameKey().orElse(new SameKey(table.key(), Kept.LAST));
-        Optional<Duration> last = of.rules().last();
-        Instant oldest = last.map(Instant.now()::minus).filter(kept::isBefore).orElse(kept);
         write(() -> {
-            CassandraFiles files = new CassandraFiles(session(), of);
-            Map<String, List<Part>> touched = files.unsettled();
-            if (!touched.isEmpty()) {
-                new CassandraKeys(rule, new CassandraRows(session(), table, parts), parts)
-                        .settle(touched, files.since(oldest), last);
-                files.markSettled();
+            List<Touch> touches = files(of).touches();
+            if (!touches.isEmpty()) {
+                new CassandraKeys(of.rules(), rows(of, parts), parts)
+                        .settle(
+                                touches.stream()
+                                        .filter(touch -> touch.written() || !keysStay)
+                                        .toList(),
+                                files(of).all());
+                files(of).markSettled();
             }
         });
     }

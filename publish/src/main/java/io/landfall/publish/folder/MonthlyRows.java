@@ -1,69 +1,116 @@
 package io.landfall.publish.folder;
 
 import io.landfall.contract.current.FileOrder;
-import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.schedule.SteadyTime;
+import io.landfall.publish.folder.FolderIndex.Output;
 import io.landfall.publish.targets.LocalParts;
+import io.landfall.publish.targets.PublishedVersion;
+import io.landfall.publish.targets.Target;
 import io.landfall.publish.targets.UnpublishableException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
-/**
- * Which monthly files of a dataset are outdated, and which rows belong into them. A file can also change months in which it
- * has no rows, because its rows replace others there.
- */
-final class MonthlyRows {
+/** A file for each month. Outdated months are written once, however many versions come together. */
+final class MonthlyRows implements FolderRows {
     private static final Duration MIN_PAUSE = Duration.ofSeconds(10);
 
     /** A pause is this much longer than the writing before it. */
     private static final int PAUSE_FACTOR = 10;
 
-    private final Duration maxPause;
     private final String language;
-    private final String dateColumn;
-    private final Optional<SameKey> sameKey;
-    private final Set<String> outdated = new TreeSet<>();
-
-    /** Of each month's replaced rows. Not stored, since a crash could leave them behind the files. */
-    private final Map<String, String> checksums = new HashMap<>();
-
+    private final RowsFolder folder;
+    private final IndexFile stored;
+    private final FolderIndex index;
+    private final Duration maxPause;
+    private final Set<String> outdated;
     private Instant pauseEnd = Instant.MIN;
     private boolean isPostponed;
 
-    MonthlyRows(String language, String dateColumn, Optional<SameKey> sameKey, Duration maxPause) {
-        this.maxPause = maxPause;
+    MonthlyRows(String language, RowsFolder folder, IndexFile stored, FolderIndex index, Duration maxPause) {
         this.language = language;
-        this.dateColumn = dateColumn;
-        this.sameKey = sameKey;
+        this.folder = folder;
+        this.stored = stored;
+        this.index = index;
+        this.maxPause = maxPause;
+        this.outdated = new TreeSet<>(stored.touched());
     }
 
-    /** A file whose rows count, with the months of its stored rows. */
-    record Input(FileOrder order, Set<String> months, RowsFile.Source source) {}
-
-    /** Writes the files of a month, or removes them if there are no rows. */
-    interface Writer {
-        void write(String month, Optional<RowsFile> rows) throws IOException, SQLException;
+    @Override
+    public Map<String, Target.Held> held(DatasetState state) {
+        return index.versions().entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        each -> new Target.Held(each.getValue().stamp(), true)));
     }
 
-    /** Notes that a file with rows in these months came or left. */
-    void changed(Collection<String> months) {
-        outdated.addAll(months);
+    @Override
+    public void remove(Set<String> keys, Instant kept) {
+        for (String key : keys) {
+            Optional.ofNullable(index.versions().remove(key)).ifPresent(output -> outdated.addAll(output.months()));
+        }
     }
 
-    /** Postpones an update during the pause after the last one; false if the pause is over. */
-    boolean postpone() {
-        isPostponed = SteadyTime.now().isBefore(pauseEnd);
-        return isPostponed;
+    @Override
+    public void publish(Target.Dataset dataset, List<PublishedVersion> versions, LocalParts parts)
+            throws IOException, InterruptedException, SQLException {
+        MonthColumn column = MonthColumn.of(dataset);
+        for (PublishedVersion published : versions) {
+            Version version = published.version();
+            Output before = index.versions().get(published.key());
+            Optional<RowsFile.Source> source = Optional.empty();
+            Set<String> months = Set.of();
+            if (before != null && before.source().isPresent()) {
+                source = before.source().map(old -> old.with(version.name(), old.instants()));
+                months = before.months();
+                outdated.addAll(changedMonths(before, published, column, parts));
+            } else if (version.stored().rows() > 0) {
+                RowsFile.Source rows = RowsFile.Source.of(parts.entry(version));
+                source = Optional.of(
+                        rows.with(version.name(), column.hasInstants(parts.columns(parts.rows(rows.good())))));
+                months = column.months(parts, source.get(), RowSet.ALL);
+                outdated.addAll(months);
+            }
+            index.versions()
+                    .put(
+                            published.key(),
+                            new Output(
+                                    published.stamp(),
+                                    version.path(),
+                                    version.stored().sealedAt(),
+                                    Optional.of(version.modified()),
+                                    version.name(),
+                                    published.ended(),
+                                    months,
+                                    source));
+        }
+    }
+
+    private Set<String> changedMonths(Output before, PublishedVersion now, MonthColumn column, LocalParts parts)
+            throws IOException, InterruptedException, SQLException {
+        boolean areEndedUnknown = before.stamp().isEmpty() && index.sameKey().isPresent();
+        if (areEndedUnknown || !before.name().equals(now.version().name())) { // rejected rows name their file
+            return before.months();
+        }
+        RowSet changed = before.ended().minus(now.ended()).plus(now.ended().minus(before.ended()));
+        if (changed.isEmpty() || outdated.containsAll(before.months())) {
+            return Set.of();
+        }
+        return before.months().size() == 1
+                ? before.months()
+                : column.months(parts, before.source().orElseThrow(), changed);
     }
 
     /** Whether a postponed update is due. */
@@ -71,26 +118,45 @@ final class MonthlyRows {
         return isPostponed && !SteadyTime.now().isBefore(pauseEnd);
     }
 
-    boolean isOutdated() {
-        return !outdated.isEmpty();
-    }
-
-    /** Writes the outdated months, given all files of the dataset. A month that fails stays outdated, and delays no other. */
-    void update(List<Input> files, LocalParts parts, Writer writer)
+    @Override
+    public void finish(Target.Dataset dataset, LocalParts parts)
             throws IOException, InterruptedException, SQLException {
         Instant begin = SteadyTime.now();
-        List<Input> sorted =
-                files.stream().sorted(Comparator.comparing(Input::order)).toList();
-        Optional<ReplacedRows> replaced =
-                sameKey.isPresent() ? replaced(sameKey.get(), sorted, parts) : Optional.empty();
+        isPostponed = !outdated.isEmpty() && begin.isBefore(pauseEnd);
+        if (isPostponed) {
+            return;
+        }
+        if (!outdated.isEmpty()) {
+            write(dataset, parts);
+            Duration pause = Duration.between(begin, SteadyTime.now())
+                    .multipliedBy(PAUSE_FACTOR)
+                    .plus(MIN_PAUSE);
+            pauseEnd = SteadyTime.now().plus(pause.compareTo(maxPause) < 0 ? pause : maxPause);
+        }
+        stored.save(index);
+    }
+
+    /** A month that fails stays outdated, and delays no other. */
+    private void write(Target.Dataset dataset, LocalParts parts)
+            throws IOException, InterruptedException, SQLException {
+        stored.touch(outdated);
         Optional<UnpublishableException> refusal = Optional.empty();
         for (String month : List.copyOf(outdated)) {
+            Map<RowsFile.Source, RowSet> ended = new LinkedHashMap<>();
+            index.versions().values().stream()
+                    .filter(output -> output.months().contains(month))
+                    .sorted(Comparator.comparing(
+                            output -> new FileOrder(output.modified().orElse(output.sealedAt()), output.name())))
+                    .forEachOrdered(output -> output.source().ifPresent(source -> ended.put(source, output.ended())));
             try {
-                List<RowsFile.Source> sources = sources(sorted, Set.of(month));
-                Optional<RowsFile> rows = sources.isEmpty()
+                Optional<RowsFile> rows = ended.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(new RowsFile(language, parts, sources, dateColumn, month, replaced));
-                writer.write(month, rows.isPresent() && rows.get().isEmpty() ? Optional.empty() : rows);
+                        : Optional.of(new RowsFile(language, parts, dataset, ended, month));
+                if (rows.isEmpty() || rows.get().isEmpty()) {
+                    folder.delete(month);
+                } else {
+                    folder.write(dataset, month, rows.get());
+                }
                 outdated.remove(month);
             } catch (SQLException e) {
                 refusal = refusal.or(() -> Optional.of(UnpublishableException.of(e)));
@@ -100,34 +166,5 @@ final class MonthlyRows {
         if (refusal.isPresent()) {
             throw refusal.get();
         }
-        Duration pause = Duration.between(begin, SteadyTime.now())
-                .multipliedBy(PAUSE_FACTOR)
-                .plus(MIN_PAUSE);
-        pauseEnd = SteadyTime.now().plus(pause.compareTo(maxPause) < 0 ? pause : maxPause);
-    }
-
-    /** Finds the replaced rows, and notes the months in which they have changed. */
-    private Optional<ReplacedRows> replaced(SameKey rule, List<Input> files, LocalParts parts)
-            throws IOException, InterruptedException, SQLException {
-        Set<String> months = new TreeSet<>(outdated);
-        if (!rule.columns().contains(dateColumn)) { // otherwise all rows of a key are in one month
-            files.forEach(file -> months.addAll(file.months()));
-        }
-        Optional<ReplacedRows> replaced = ReplacedRows.find(parts, rule, sources(files, months), dateColumn);
-        Map<String, String> found = replaced.isPresent() ? replaced.get().checksums() : Map.of();
-        for (String month : months) {
-            String checksum = found.getOrDefault(month, "");
-            if (!checksum.equals(checksums.put(month, checksum))) {
-                outdated.add(month);
-            }
-        }
-        return replaced;
-    }
-
-    private static List<RowsFile.Source> sources(List<Input> files, Set<String> months) {
-        return files.stream()
-                .filter(file -> file.months().stream().anyMatch(months::contains))
-                .map(Input::source)
-                .toList();
     }
 }

@@ -1,12 +1,18 @@
 package io.landfall.publish.folder;
 
+import io.landfall.contract.current.KeyRule;
+import io.landfall.contract.dataset.PublishRules.Kept;
 import io.landfall.contract.dataset.PublishRules.Kind;
+import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.StoredReason;
 import io.landfall.contract.text.FormulaEscape;
 import io.landfall.publish.table.RowsWorkbook;
 import io.landfall.publish.table.RowsWorkbook.Heading;
+import io.landfall.publish.targets.ChosenRows;
 import io.landfall.publish.targets.LocalParts;
 import io.landfall.publish.targets.Queries;
 import io.landfall.publish.targets.Target;
@@ -22,8 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -49,60 +53,92 @@ final class RowsFile {
     private final String rejected;
     private final String order;
     private final boolean isOfMany;
+    private final boolean isJoined;
 
     /**
      * Where the rows of a file are.
      *
      * @param key of the file
+     * @param instants whether its {@link MonthColumn} has instants
      */
-    record Source(String key, String name, List<Part> good, List<Part> rejected) {
+    record Source(String key, String name, List<Part> good, List<Part> rejected, boolean instants) {
         static Source of(LedgerEntry entry) {
             return new Source(
                     entry.file().key(),
                     entry.file().name(),
                     entry.parts(Part.Kind.CURATED),
-                    entry.parts(Part.Kind.QUARANTINE));
+                    entry.parts(Part.Kind.QUARANTINE),
+                    false);
+        }
+
+        Source with(String otherName, boolean hasInstants) {
+            return new Source(key, otherName, good, rejected, hasInstants);
         }
     }
 
-    /** Copies what a file has from HDFS. */
-    RowsFile(String language, LocalParts parts, Source file) throws IOException, InterruptedException, SQLException {
-        this(language, parts, List.of(file), Optional.empty(), Optional.empty(), Optional.empty());
-    }
-
-    /** Copies the current rows of a month from HDFS, by a column with dates; and all rejected rows of their files. */
-    RowsFile(
-            String language,
-            LocalParts parts,
-            List<Source> files,
-            String column,
-            String month,
-            Optional<ReplacedRows> replaced)
-            throws IOException, InterruptedException, SQLException {
-        this(language, parts, files, Optional.of(column), Optional.of(month), replaced);
-    }
-
-    private RowsFile(
-            String language,
-            LocalParts parts,
-            List<Source> files,
-            Optional<String> column,
-            Optional<String> month,
-            Optional<ReplacedRows> replaced)
+    /** Copies some good rows of a file from HDFS, and its rejected rows. */
+    RowsFile(String language, LocalParts parts, Source file, RowSet counting)
             throws IOException, InterruptedException, SQLException {
         this.language = language;
         this.parts = parts;
+        String all = rows(List.of(file), Source::good);
+        this.columns = parts.columns(all);
+        this.isJoined = !counting.equals(RowSet.ALL);
+        this.good = isJoined ? new ChosenRows(parts, "counting", Map.of(file.key(), counting)).of(all) : all;
+        this.rejected = rejected(List.of(file), Optional.empty());
+        this.order = "_row";
+        this.isOfMany = false;
+    }
+
+    /** Copies the rows of a month from HDFS, without the ended rows of each file; and all rejected rows of these files. */
+    RowsFile(String language, LocalParts parts, Target.Dataset dataset, Map<Source, RowSet> ended, String month)
+            throws IOException, InterruptedException, SQLException {
+        this.language = language;
+        this.parts = parts;
+        List<Source> files = List.copyOf(ended.keySet());
         String all = rows(files, Source::good);
         this.columns = parts.columns(all);
-        this.good = replaced.map(rows -> rows.removeFrom(all)).orElse(all)
-                + month.map(text -> " WHERE " + month(columns, column.orElse("")) + " = '" + text + "'")
-                        .orElse("");
-        this.rejected =
-                rejected(files, replaced.isPresent() ? replaced.get().rejected(month.orElseThrow()) : Optional.empty());
-        this.order = column.filter(columns::containsKey)
-                .map(name -> Queries.quoted(name) + ", _row")
-                .orElse("_row");
-        this.isOfMany = column.isPresent();
+        MonthColumn column = MonthColumn.of(dataset);
+        String inMonth = " WHERE " + column.term(columns, files) + " = '" + month.replace("'", "''") + "'";
+        boolean hasEnded = !ended.values().stream().allMatch(RowSet::isEmpty);
+        this.good = (hasEnded ? choose("counting", ended, RowSet.ALL::minus).of(all) : all) + inMonth;
+        Optional<SameKey> rule = dataset.rules()
+                .sameKey()
+                .filter(key -> hasEnded
+                        && key.kept() == Kept.REJECT
+                        && columns.keySet().containsAll(key.columns()));
+        this.rejected = rejected(
+                files,
+                rule.isPresent()
+                        ? rejectedForKey(
+                                rule.get(), choose("ended", ended, rows -> rows).of(all) + inMonth)
+                        : Optional.empty());
+        this.order = columns.containsKey(column.name()) ? Queries.quoted(column.name()) + ", _row" : "_row";
+        this.isOfMany = true;
+        this.isJoined = true;
+    }
+
+    private ChosenRows choose(String name, Map<Source, RowSet> files, UnaryOperator<RowSet> rows)
+            throws IOException, SQLException {
+        return new ChosenRows(
+                parts,
+                name,
+                files.entrySet().stream()
+                        .collect(Collectors.toMap(file -> file.getKey().key(), file -> rows.apply(file.getValue()))));
+    }
+
+    /** Ended rows as a table of rejected rows, if there are any. */
+    private Optional<String> rejectedForKey(SameKey rule, String ended) throws IOException, SQLException {
+        if (new Queries(parts.duckdb())
+                .numbers("SELECT 1 FROM " + ended + " LIMIT 1")
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        String key = rule.columns().stream().map(Queries::quoted).collect(Collectors.joining(", "));
+        return Optional.of("(SELECT _file_id, _generation, _row, NULL::BIGINT AS line, '"
+                + String.join(", ", rule.columns()) + "' AS \"column\", concat_ws(', ', " + key + ") AS value, '"
+                + KeyRule.REASON + "' AS reason, '" + Json.text(KeyRule.CODED_REASON)
+                + "' AS coded, NULL::VARCHAR AS raw FROM " + ended + ")");
     }
 
     /** The table of rejected rows; an empty text if there are none. */
@@ -139,27 +175,6 @@ final class RowsFile {
         return "(SELECT part.*, _of.name AS _name FROM " + rows
                 + " AS part JOIN (VALUES " + names
                 + ") AS _of (key, name) ON part._file_id || '-g' || part._generation = _of.key)";
-    }
-
-    /** The month of a row, such as 2026-02. Older parts may lack the column, or have a text in it. */
-    static String month(Map<String, String> columns, String column) {
-        return columns.containsKey(column)
-                ? "coalesce(nullif(regexp_extract(CAST(" + Queries.quoted(column)
-                        + " AS VARCHAR), '^[0-9]{4}-[0-9]{2}'), ''), 'undated')"
-                : "'undated'";
-    }
-
-    /** The months that a column with dates has. */
-    Set<String> months(String column) throws IOException, SQLException {
-        Set<String> months = new TreeSet<>();
-        try (PreparedStatement select =
-                        parts.duckdb().prepareStatement("SELECT DISTINCT " + month(columns, column) + " FROM " + good);
-                ResultSet rows = select.executeQuery()) {
-            while (rows.next()) {
-                months.add(rows.getString(1));
-            }
-        }
-        return months;
     }
 
     /** Whether there are neither good nor rejected rows. */
@@ -277,7 +292,7 @@ final class RowsFile {
 
     /** Sorts only if needed, because sorting many wide rows exceeds the memory. */
     private String selectGood(String cells) throws IOException, SQLException {
-        boolean isSorted = !isOfMany
+        boolean isSorted = !isJoined
                 && new Queries(parts.duckdb())
                         .numbers("SELECT 1 FROM " + good + " QUALIFY _row < lag(_row) OVER () LIMIT 1")
                         .isEmpty();

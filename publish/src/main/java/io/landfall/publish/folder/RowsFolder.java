@@ -1,15 +1,19 @@
 package io.landfall.publish.folder;
 
 import io.landfall.contract.dataset.PublishRules.Kind;
-import io.landfall.contract.layout.FileRef;
+import io.landfall.publish.table.RowsWorkbook;
 import io.landfall.publish.targets.StoredText;
+import io.landfall.publish.targets.Target;
 import io.landfall.publish.targets.UnpublishableException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.sql.SQLException;
+import java.util.EnumSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,10 +39,9 @@ final class RowsFolder {
     }
 
     /** {@code 2026/may.csv.gz} becomes {@code 2026/may}, unless another file or a folder has that name. */
-    String freeName(FileRef file, Predicate<String> isTaken) {
-        String name = file.name();
+    String freeName(String name, String fileId, Predicate<String> isTaken) {
         String stem = ENDING.matcher(PACKED.matcher(name).replaceFirst("")).replaceFirst("");
-        String unique = name + "-" + file.fileId();
+        String unique = name + "-" + fileId;
         return Stream.of(stem, name, unique)
                 .filter(free -> !free.isEmpty() && !free.endsWith("/"))
                 .map(RowsFolder::valid)
@@ -48,7 +51,7 @@ final class RowsFolder {
     }
 
     /** The names of answers of APIs can hold any text, and a suffix can make any name too long. */
-    private static String valid(String name) {
+    static String valid(String name) {
         String clean = NO_CHARACTER.matcher(name).replaceAll("\uFFFD");
         int last = clean.lastIndexOf('/') + 1;
         String folders = Stream.of(clean.substring(0, last).split("/", -1))
@@ -71,8 +74,27 @@ final class RowsFolder {
         return Stream.of(Kind.values()).anyMatch(kind -> Files.isDirectory(folder.resolve(name + kind.suffix())));
     }
 
+    /** Writes rows in each kind that the contract asks for. */
+    void write(Target.Dataset dataset, String name, RowsFile rows) throws IOException, SQLException {
+        Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+        for (Kind kind : dataset.rules().files()) {
+            boolean isTooLong = kind == Kind.XLSX && rows.count() > RowsWorkbook.MOST_ROWS;
+            kinds.add(isTooLong ? Kind.CSV : kind);
+        }
+        for (Kind kind : Kind.values()) {
+            if (!kinds.contains(kind)) { // a version before may have been longer or shorter
+                delete(name, kind);
+            }
+        }
+        for (Kind kind : kinds) {
+            Path made = rows.write(kind, dataset);
+            put(name, kind, made);
+            Files.delete(made);
+        }
+    }
+
     /** Copies a finished file, since a cloud folder takes files from their beginning to their end. */
-    void put(String name, Kind kind, Path made) throws IOException, UnpublishableException {
+    private void put(String name, Kind kind, Path made) throws IOException, UnpublishableException {
         Path place = place(name, kind);
         Path temporary = folder.resolve(TEMPORARY);
         try {
@@ -85,8 +107,14 @@ final class RowsFolder {
         }
     }
 
-    /** Deletes a file, if there is one. */
-    void delete(String name, Kind kind) throws IOException, UnpublishableException {
+    /** Deletes the files of a name. */
+    void delete(String name) throws IOException, UnpublishableException {
+        for (Kind kind : Kind.values()) {
+            delete(name, kind);
+        }
+    }
+
+    private void delete(String name, Kind kind) throws IOException, UnpublishableException {
         Path place = place(name, kind);
         try {
             Files.deleteIfExists(place);

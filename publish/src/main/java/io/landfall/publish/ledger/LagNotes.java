@@ -24,11 +24,13 @@ public final class LagNotes implements Runnable {
     private static final int MAX_DETAILS_LENGTH = 1_200;
 
     private final WebHdfs hdfs;
+    private final GapNotes gaps;
     private final Map<Message, TargetLoop> loops;
 
     /** Watches the loops, by what people call their targets. */
     public LagNotes(WebHdfs hdfs, Map<Message, TargetLoop> loops) {
         this.hdfs = hdfs;
+        this.gaps = new GapNotes(hdfs);
         this.loops = new LinkedHashMap<>(loops);
     }
 
@@ -61,6 +63,7 @@ public final class LagNotes implements Runnable {
             problems.addAll(loop.problems());
         }
         try {
+            gaps.update(loops.values().stream().map(TargetLoop::gaps).toList());
             if (!problems.isEmpty()) {
                 hdfs.replace(Layout.UNPUBLISHED + "/" + NOTE, Json.bytes(note(problems)));
             }

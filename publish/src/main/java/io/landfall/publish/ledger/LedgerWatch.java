@@ -5,12 +5,15 @@ import io.landfall.contract.layout.Layout;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notices new ledger entries and contracts for all targets together, with about one request a second however many datasets there are. */
+/** Notices new ledger entries, changes and contracts for all targets together, with about two requests a second however many datasets there are.
+ */
 public final class LedgerWatch implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LedgerWatch.class);
     private static final long PAUSE_MILLIS = 1_000;
@@ -19,6 +22,7 @@ public final class LedgerWatch implements Runnable {
     private final WebHdfs hdfs;
     private List<WebHdfs.Entry> folders = List.of();
     private Optional<Instant> contracts = Optional.empty();
+    private final Map<String, List<String>> expected = new ConcurrentHashMap<>();
     private long checks;
     private long changes;
 
@@ -43,7 +47,7 @@ public final class LedgerWatch implements Runnable {
             List<WebHdfs.Entry> listed = hdfs.list(Layout.LEDGER);
             Optional<Instant> applied =
                     checks++ % CONTRACTS_EVERY == 0 ? hdfs.modified(Layout.CONTRACT_SETS) : contracts;
-            if (!listed.equals(folders) || !applied.equals(contracts)) {
+            if (!listed.equals(folders) || !applied.equals(contracts) || hasExpected()) {
                 folders = listed;
                 contracts = applied;
                 signal();
@@ -52,6 +56,26 @@ public final class LedgerWatch implements Runnable {
             LOG.debug("HDFS does not answer", e);
             signal(); // each target then meets the failure and reports it
         }
+    }
+
+    /** Also watches for the next changes of a target's datasets, since some have no ledger file. */
+    void expect(String target, List<String> paths) {
+        expected.put(target, paths);
+    }
+
+    /** Asks for one of them, in turns. */
+    private boolean hasExpected() throws IOException, InterruptedException {
+        List<String> paths = expected.values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .sorted()
+                .toList();
+        if (paths.isEmpty()) {
+            return false;
+        }
+        String path = paths.get((int) (checks % paths.size()));
+        // A target that is woken names its paths anew; one that is down must not keep waking the others.
+        return hdfs.modified(path).isPresent() && expected.values().removeIf(its -> its.contains(path));
     }
 
     private synchronized void signal() {

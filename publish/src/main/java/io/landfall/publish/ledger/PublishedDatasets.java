@@ -4,11 +4,14 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.dataset.PublishRules;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.LedgerFiles;
+import io.landfall.contract.sender.Senders;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.publish.targets.Target;
 import java.io.IOException;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -41,9 +44,17 @@ final class PublishedDatasets {
                 DatasetContract contract = contracts.contract(each.getKey(), each.getValue());
                 Map<String, String> titles =
                         contract.columns().stream().collect(Collectors.toMap(Column::name, Column::title));
+                PublishRules rules = contract.arrival().publish();
+                TotalRules totals = TotalRules.of(contract);
                 datasets.put(
                         each.getKey(),
-                        new Target.Dataset(each.getKey(), contract.arrival().publish(), titles));
+                        new Target.Dataset(
+                                each.getKey(),
+                                rules,
+                                titles,
+                                contract.senders(),
+                                totals.zone(),
+                                totals.zoneOf(rules.month().orElse(""))));
             } catch (InvalidContractException e) {
                 LOG.warn("the contract of {} is not supported; its rows are published as usual", each.getKey(), e);
             }
@@ -54,6 +65,9 @@ final class PublishedDatasets {
 
     /** A dataset with its rules; those without a contract in force have the usual ones. */
     Target.Dataset of(String dataset) {
-        return datasets.getOrDefault(dataset, new Target.Dataset(dataset, PublishRules.DEFAULT, Map.of()));
+        return datasets.getOrDefault(
+                dataset,
+                new Target.Dataset(
+                        dataset, PublishRules.DEFAULT, Map.of(), Senders.NONE, ZoneOffset.UTC, ZoneOffset.UTC));
     }
 }

@@ -1,11 +1,12 @@
 package io.landfall.publish.ledger;
 
-import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.publish.TargetGaps;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -15,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The files of a dataset that one target refused. They are kept in memory only: their units stay due in the target, so a new
+ * The files of a dataset that one target refused. They are kept in memory only: they stay due in the target, so a new
  * instance tries them again.
  */
 final class RefusedFiles {
@@ -29,42 +30,33 @@ final class RefusedFiles {
     private static final int MAX_NAME_LENGTH = 60;
 
     private final Instant since;
-    private final Map<String, Refused> byFileId = new HashMap<>();
+    private final Map<String, Refused> byKey = new HashMap<>();
     private Duration spent = Duration.ZERO;
 
     RefusedFiles(Instant since) {
         this.since = since;
     }
 
-    private record Refused(FileRef file, String unit, Instant sealedAt, Message reason) {}
+    private record Refused(Version file, Instant sealedAt, Message reason) {}
 
-    void add(LedgerEntry entry, Message reason) {
-        byFileId.put(entry.file().fileId(), new Refused(entry.file(), entry.unit(), entry.sealedAt(), reason));
+    void add(Version version, Message reason) {
+        byKey.put(
+                version.stored().file().key(),
+                new Refused(version, version.stored().sealedAt(), reason));
     }
 
-    /** Forgets a file, whichever generation of it was refused. */
-    void remove(FileRef file) {
-        byFileId.remove(file.fileId());
+    void remove(String key) {
+        byKey.remove(key);
     }
 
-    /** Whether this generation was refused. */
-    boolean contains(FileRef file) {
-        return refusedGeneration(file) == file.generation();
+    Set<String> keys() {
+        return Collections.unmodifiableSet(byKey.keySet());
     }
 
-    /** Whether this generation or a newer one was refused. */
-    boolean covers(FileRef file) {
-        return refusedGeneration(file) >= file.generation();
-    }
-
-    private int refusedGeneration(FileRef file) {
-        Refused refused = byFileId.get(file.fileId());
-        return refused == null ? 0 : refused.file().generation();
-    }
-
-    /** The units that have a refused file. */
-    Set<String> units() {
-        return byFileId.values().stream().map(Refused::unit).collect(Collectors.toSet());
+    List<TargetGaps.Gap> gaps(Message target) {
+        return byKey.values().stream()
+                .map(refused -> new TargetGaps.Gap(target, refused.file().id(), refused.reason()))
+                .toList();
     }
 
     /** Counts the time that a failed attempt took. */
@@ -83,7 +75,7 @@ final class RefusedFiles {
      * are refused: each change is sent to the chat.
      */
     List<Message> messages(String dataset, Message target) {
-        Map<Message, List<String>> names = byFileId.values().stream()
+        Map<Message, List<String>> names = byKey.values().stream()
                 .sorted(Comparator.comparing(Refused::sealedAt)
                         .thenComparing(refused -> refused.file().name()))
                 .collect(Collectors.groupingBy(

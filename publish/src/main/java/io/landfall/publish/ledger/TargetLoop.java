@@ -1,5 +1,6 @@
 package io.landfall.publish.ledger;
 
+import io.landfall.contract.internal.publish.TargetGaps;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.schedule.SteadyTime;
 import io.landfall.publish.targets.Target;
@@ -9,10 +10,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a target equal to the ledger. What is lost, be it HDFS or the target, it waits for; other targets don't. */
+/** Keeps a target equal to the states of the datasets. What is lost, be it HDFS or the target, it waits for; other targets don't. */
 public final class TargetLoop implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(TargetLoop.class);
     private static final long PAUSE_MILLIS = 1_000;
@@ -51,6 +53,10 @@ public final class TargetLoop implements Runnable {
         return ledger.problems();
     }
 
+    Map<String, List<TargetGaps.Gap>> gaps() {
+        return ledger.gaps();
+    }
+
     /** Seconds since all that was due was published. */
     public double lagSeconds() {
         return Duration.between(completeAt, SteadyTime.now()).toMillis() / 1000.0;
@@ -68,16 +74,17 @@ public final class TargetLoop implements Runnable {
             while (true) {
                 try (Target target = opener.open()) {
                     LOG.info("{}: ready, into {}", name, target);
+                    ledger.distrust(); // it may be another server now
                     long idle = PAUSE_MILLIS;
                     while (true) {
                         long seen = watch.changes();
-                        int units = ledger.round(target);
+                        int versions = ledger.round(target);
                         completeAt = SteadyTime.now();
                         complete = true;
                         obstacle = "";
                         pause = PAUSE_MILLIS;
-                        // More units are likely soon after one.
-                        idle = units > 0 ? 0 : Math.min(idle + IDLE_STEP_MILLIS, PAUSE_MILLIS);
+                        // More versions are likely soon after one.
+                        idle = versions > 0 ? 0 : Math.min(idle + IDLE_STEP_MILLIS, PAUSE_MILLIS);
                         if (idle < PAUSE_MILLIS) {
                             Thread.sleep(idle);
                         } else {
@@ -101,6 +108,7 @@ public final class TargetLoop implements Runnable {
 
     /** Also ends without a change: rows expire, and a job of release 1.0 does not mark the units of many files. */
     private void awaitWork(long seen, Target target) throws InterruptedException {
+        watch.expect(name, ledger.awaited());
         for (int pauses = 0; pauses < MAX_IDLE_PAUSES; pauses++) {
             if (watch.awaitChange(seen, PAUSE_MILLIS) || ledger.isDue(target)) {
                 return;

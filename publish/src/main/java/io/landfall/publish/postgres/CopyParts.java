@@ -1,11 +1,13 @@
 package io.landfall.publish.postgres;
 
 import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.TableWidth;
 import io.landfall.publish.postgres.BinaryCopy.CopiedColumn;
 import io.landfall.publish.postgres.RowTables.Place;
+import io.landfall.publish.targets.ChosenRows;
 import io.landfall.publish.targets.LocalParts;
 import io.landfall.publish.targets.Queries;
 import io.landfall.publish.targets.Target.Dataset;
@@ -42,15 +44,21 @@ final class CopyParts {
 
     private final LocalParts parts;
     private final Connection postgres;
+    private final Optional<ChosenRows> good;
 
     /**
      * Copies the rows of some files, and leaves out all others.
      *
      * @param numbers of these files, by key
+     * @param good which of their good rows, by key
      */
-    CopyParts(LocalParts parts, Connection postgres, Map<String, Integer> numbers) throws IOException, SQLException {
+    CopyParts(LocalParts parts, Connection postgres, Map<String, Integer> numbers, Map<String, RowSet> good)
+            throws IOException, SQLException {
         this.parts = parts;
         this.postgres = postgres;
+        this.good = good.values().stream().allMatch(RowSet.ALL::equals)
+                ? Optional.empty()
+                : Optional.of(new ChosenRows(parts, "copied", good));
         try (Statement statement = parts.duckdb().createStatement()) {
             statement.execute("CREATE OR REPLACE TABLE chosen (file_id VARCHAR, generation INTEGER, number INTEGER)");
         }
@@ -76,6 +84,9 @@ final class CopyParts {
 
     private void copy(Dataset of, Part part) throws IOException, InterruptedException, SQLException {
         String source = parts.rows(List.of(part));
+        if (good.isPresent() && part.kind() == Part.Kind.CURATED) {
+            source = good.get().of(source);
+        }
         if (of.rules().widen() && part.kind() == Part.Kind.CURATED) {
             source = new WidenNumbers(postgres, of.name()).fit(source, parts.columns(source));
         }
@@ -117,29 +128,17 @@ final class CopyParts {
         }
     }
 
-    /** Rows enter the second table first if there is one row for each key. */
+    /** An index that no longer suits the key is dropped, and chosen again when the rows are there. */
     private void copyKeyed(String dataset, SameKey rule, String rows, Map<String, String> columns)
             throws IOException, SQLException {
-        RowTables tables = new RowTables(postgres);
-        KeyedRows keyed = new KeyedRows(postgres, dataset);
+        SameKeyTable keyed = new SameKeyTable(postgres, dataset);
         Optional<String> keyBefore = keyed.key(rule).map(TableKey::values);
-        Place place = tables.prepare(dataset, RowTables.fullName(dataset), columns);
-        if (keyed.hasWaiting()) {
-            tables.addMissing(keyed.waitingTable(), place.columns());
+        Place place = new RowTables(postgres).prepare(dataset, RowTables.fullName(dataset), columns);
+        if (!keyed.key(rule).map(TableKey::values).equals(keyBefore)
+                || (keyed.limitsKeyLength() && keyBytes(rule, rows, columns) > TableKey.MAX_KEY_BYTES)) {
+            keyed.dropIndex();
         }
-        if (!keyed.hasWaiting() || !keyed.key(rule).map(TableKey::values).equals(keyBefore)) {
-            keyed.follow(Optional.of(rule));
-        }
-        List<CopiedColumn> cells = cells(place, columns, FILE, ROW);
-        if (!keyed.hasWaiting()) { // no file has the key yet
-            copyRows(rows, cells, place.table());
-        } else if (keyed.limitsKeyLength() && keyBytes(rule, rows, columns) > TableKey.MAX_KEY_BYTES) {
-            keyed.follow(Optional.empty()); // the indexes are chosen again, with these rows
-            copyRows(rows, cells, place.table());
-            keyed.follow(Optional.of(rule));
-        } else {
-            copyRows(rows, cells, keyed.waitingTable());
-        }
+        copyRows(rows, cells(place, columns, FILE, ROW), place.table());
     }
 
     /** The longest texts of the key's columns together. */

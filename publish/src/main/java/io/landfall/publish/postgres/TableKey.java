@@ -6,7 +6,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The key of a dataset in the columns of its table, as pieces of SQL in which that table is called {@code row}.
@@ -49,14 +48,6 @@ record TableKey(List<Field> fields) {
         }
     }
 
-    /**
-     * An index that finds rows by their key.
-     *
-     * @param definition what follows the table in {@code CREATE INDEX}
-     * @param canBeUnique whether it is a B-tree of the whole key
-     */
-    record Index(String definition, boolean canBeUnique) {}
-
     /** The key in a table; empty if the table lacks one of its columns. */
     static Optional<TableKey> of(List<String> names, TableColumns table) {
         List<Field> fields = names.stream().map(table::holding).map(Field::new).toList();
@@ -67,32 +58,11 @@ record TableKey(List<Field> fields) {
 
     /** The values, with commas between them. */
     String values() {
-        return each("%s", ", ");
+        return fields.stream().map(field -> field.value("row.")).collect(Collectors.joining(", "));
     }
 
-    /** The columns of a table of keys. */
-    String selected() {
-        return each("%s AS key%s", ", ");
-    }
-
-    /** Whether a row has the key of a row in a table of keys. */
-    String matches(String keys) {
-        return each("%s = " + keys + ".key%s", " AND ");
-    }
-
-    /** Whether a row lacks a value of the key. */
-    String isIncomplete() {
-        return each("%s IS NULL", " OR ");
-    }
-
-    private String each(String term, String between) {
-        return IntStream.range(0, fields.size())
-                .mapToObj(i -> term.formatted(fields.get(i).value("row."), i))
-                .collect(Collectors.joining(between));
-    }
-
-    /** The index for the rows of a table: a B-tree if their keys fit one, and otherwise a hash of the longest field. */
-    Optional<Index> index(Queries queries, String table) throws SQLException {
+    /** What follows a table in {@code CREATE INDEX}: a B-tree if their keys fit one, and otherwise a hash of the longest field. */
+    Optional<String> index(Queries queries, String table) throws SQLException {
         List<Field> indexed = fields.stream().filter(Field::isIndexable).toList();
         long total = 0;
         int maxBytes = 0;
@@ -107,14 +77,12 @@ record TableKey(List<Field> fields) {
             }
         }
         if (total > MAX_KEY_BYTES) {
-            return Optional.of(new Index("USING hash (" + longest + ")", false));
+            return Optional.of("USING hash (" + longest + ")");
         }
         List<String> values = indexed.stream()
                 .limit(MAX_INDEX_COLUMNS)
                 .map(field -> field.value(""))
                 .toList();
-        return values.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Index("(" + String.join(", ", values) + ")", values.size() == fields.size()));
+        return values.isEmpty() ? Optional.empty() : Optional.of("(" + String.join(", ", values) + ")");
     }
 }

@@ -66,7 +66,7 @@ final class WidenNumbers {
         if (column.type().equals(type)) {
             return;
         }
-        for (String each : List.of(table, new KeyedRows(connection, dataset).waitingTable())) {
+        for (String each : List.of(table, new SameKeyTable(connection, dataset).name())) {
             new Queries(connection)
                     .update("ALTER TABLE IF EXISTS landfall." + Queries.quoted(each) + " ALTER COLUMN "
                             + Queries.quoted(column.name()) + " TYPE " + type);

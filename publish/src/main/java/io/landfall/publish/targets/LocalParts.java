@@ -1,8 +1,16 @@
 package io.landfall.publish.targets;
 
 import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.Ledger;
+import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,13 +20,16 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +45,7 @@ public final class LocalParts implements AutoCloseable {
     private @Nullable Path folder;
     private @Nullable Connection duckdb;
     private int copied;
+    private Map<String, LedgerEntry> lastUnit = Map.of();
 
     /** Copies parts from there. */
     public LocalParts(WebHdfs hdfs) {
@@ -81,8 +93,39 @@ public final class LocalParts implements AutoCloseable {
         return error.replaceAll("/[\\w./-]{0,200}" + FOLDER_PREFIX + "[\\w./]+", "…");
     }
 
-    /** Whether HDFS still has a part. */
-    public boolean isThere(Part part) throws IOException, InterruptedException {
+    /** The entry that names the parts of a version. */
+    public LedgerEntry entry(Version version) throws IOException {
+        Version.Stored stored = version.stored();
+        return entry(stored.unit(), stored.file())
+                .orElseThrow(() -> new FileNotFoundException(
+                        Layout.ledger(new UnitRef(stored.file().dataset(), stored.unit()))));
+    }
+
+    /** The entry of a generation, if the ledger has it. The last unit is remembered. */
+    public Optional<LedgerEntry> entry(String unit, FileRef file) throws IOException {
+        if (!lastUnit.containsKey(file.key())) {
+            lastUnit = new Ledger(new WebHdfsFiles(hdfs))
+                    .entries(new UnitRef(file.dataset(), unit)).orElse(List.of()).stream()
+                            .flatMap(entry -> Stream.concat(Stream.of(entry), entry.replaces().stream()))
+                            .collect(Collectors.toMap(
+                                    entry -> entry.file().key(), entry -> entry, (first, again) -> first));
+        }
+        return Optional.ofNullable(lastUnit.get(file.key()));
+    }
+
+    /** Those that HDFS still has, each once. */
+    public List<Part> present(List<Part> parts) throws IOException, InterruptedException {
+        Set<String> seen = new HashSet<>();
+        List<Part> present = new ArrayList<>();
+        for (Part part : parts) {
+            if (seen.add(part.path()) && (copies.containsKey(part.path()) || isThere(part))) {
+                present.add(part);
+            }
+        }
+        return present;
+    }
+
+    private boolean isThere(Part part) throws IOException, InterruptedException {
         return hdfs.modified(part.path()).isPresent();
     }
 

@@ -5,7 +5,9 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Runs statements with parameters, and reads small results. */
 public final class Queries {
@@ -30,6 +32,25 @@ public final class Queries {
             bind(statement, values);
             statement.execute();
         }
+    }
+
+    /** Runs a statement for each list of values. */
+    public void updateEach(String sql, List<List<?>> rows) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (List<?> values : rows) {
+                bind(statement, values.toArray());
+                statement.addBatch();
+            }
+            statement.executeBatch();
+        }
+    }
+
+    /** The rows of a result by their first column, which is a text. */
+    public <T> Map<String, T> byFirstColumn(String sql, RowReader<T> reader, Object... values) throws SQLException {
+        Map<String, T> all = new HashMap<>();
+        rows(sql, row -> Map.entry(row.getString(1), reader.read(row)), values)
+                .forEach(row -> all.put(row.getKey(), row.getValue()));
+        return all;
     }
 
     /** The first column of a result. */
