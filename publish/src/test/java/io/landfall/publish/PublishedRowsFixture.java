@@ -101,6 +101,17 @@ public abstract class PublishedRowsFixture {
         }
     }
 
+    /** From now on, the table {@code landfall.writes} lists each written row of these tables with its {@code transaction}. */
+    protected static void recordWrites(String... tables) throws Exception {
+        execute(
+                "CREATE TABLE landfall.writes (name text, transaction bigint); CREATE FUNCTION landfall.record() RETURNS trigger LANGUAGE plpgsql"
+                        + " AS 'BEGIN INSERT INTO landfall.writes VALUES (TG_TABLE_NAME, txid_current()); RETURN NULL; END'");
+        for (String table : tables) {
+            execute("CREATE TRIGGER recorded AFTER INSERT OR UPDATE OR DELETE ON landfall." + table
+                    + " FOR EACH ROW EXECUTE FUNCTION landfall.record()");
+        }
+    }
+
     protected final int round() throws Exception {
         try (PostgresTarget target = postgres()) {
             return new PublishLedger(files.client()).round(target);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
-import io.landfall.publish.PublishedRowsFixture;
+import io.landfall.publish.ChangesFixture;
 import io.landfall.publish.ledger.PublishLedger;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Values and files that a real Cassandra can't take as they are. */
 @Tag("long")
-class CassandraLimitsTest extends PublishedRowsFixture {
+class CassandraLimitsTest extends ChangesFixture {
     private static CassandraServer cassandra;
     private static CassandraTarget target;
     private static CqlSession session;
@@ -45,6 +46,12 @@ class CassandraLimitsTest extends PublishedRowsFixture {
         }
     }
 
+    /** Each test has a ledger of its own. */
+    @AfterEach
+    void forgetVersions() {
+        session.execute("DELETE FROM landfall_versions WHERE dataset = 'wells-north'");
+    }
+
     private void add(String name, String select) throws Exception {
         FileRef file = file(name, 1);
         seal(file, rows(file, select));
@@ -58,6 +65,22 @@ class CassandraLimitsTest extends PublishedRowsFixture {
 
     private static List<String> select(String query) {
         return session.execute(query).map(row -> row.getFormattedContents()).all();
+    }
+
+    @Test
+    void followsRowsThatEndAndCountAgain() throws Exception {
+        publish(1, "{cassandra: {table: changed}}");
+        PublishLedger ledger = new PublishLedger(files.client());
+        for (int step = 0; step < 25; step++) {
+            changeAtRandom();
+            ledger.round(target);
+            assertThat(ledger.problems()).isEmpty();
+            assertThat(session.execute("SELECT n FROM changed")
+                            .map(row -> Long.toString(row.getLong(0)))
+                            .all())
+                    .as("step %d", step)
+                    .containsExactlyInAnyOrderElementsOf(counting());
+        }
     }
 
     @Test

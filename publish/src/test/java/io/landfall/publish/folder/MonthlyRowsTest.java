@@ -2,9 +2,6 @@ package io.landfall.publish.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -20,6 +17,8 @@ import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Monthly files of a dataset with one row for each key. All files have the same time, so that their names decide. */
 class MonthlyRowsTest extends PublishedRowsFixture {
@@ -75,10 +74,11 @@ class MonthlyRowsTest extends PublishedRowsFixture {
         seal(file("a.csv", 1), rows(file("a.csv", 1), "1 AS n, DATE '2026-04-30' AS day"));
         seal(file("b.csv", 1), rows(file("b.csv", 1), "1 AS n, DATE '2026-05-01' AS day"));
         send("c.csv", 1, "2026-05-02");
-        JsonNode index = Json.mapper().readTree(written(".published.json").toFile());
-        ((ObjectNode) index).remove("exactCsv");
-        index.path("files").forEach(file -> ((ObjectNode) file).remove("modified"));
-        Files.write(written(".published.json"), Json.bytes(index));
+        Files.writeString(
+                written(".published.json"), """
+                {"kinds": ["csv"], "month": "day", "units": [], "files": {"%s":
+                  {"generation": 1, "sealedAt": "2026-01-02T03:04:05Z", "name": "a.csv", "months": ["2026-04"]}}}
+                """.formatted(file("a.csv", 1).fileId()));
 
         publish(2, "{files: [csv], month: day, sameKey: last}");
         startThePublisher();
@@ -113,6 +113,25 @@ class MonthlyRowsTest extends PublishedRowsFixture {
         send("a.csv", 3, "2026-05-01");
 
         assertThat(written("2026-05.csv")).content().endsWith("n,day\n3,2026-05-01\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Europe/Moscow", "Etc/GMT-3"})
+    void anInstantHasItsMonthInTheZoneOfTheContract(String zone) throws Exception {
+        publish(
+                1,
+                "{files: [csv], month: day}",
+                "{name: day, logicalType: timestamp, logicalTypeOptions: {defaultTimezone: " + zone + "}}");
+        seal(file("a.csv", 1), rows(file("a.csv", 1), "1 AS n, TIMESTAMPTZ '2026-03-31 22:00:00+00' AS day"));
+        seal(file("b.csv", 1), rows(file("b.csv", 1), "2 AS n, TIMESTAMPTZ '2026-03-31 20:59:59+00' AS day"));
+        seal(file("c.csv", 1), rows(file("c.csv", 1), "3 AS n, TIMESTAMP '2026-03-31 23:00:00' AS day"));
+        writeFiles();
+        assertThat(Files.readAllLines(written("2026-04.csv")).stream().skip(1))
+                .map(line -> line.charAt(0))
+                .containsExactly('1');
+        assertThat(Files.readAllLines(written("2026-03.csv")).stream().skip(1))
+                .map(line -> line.charAt(0))
+                .containsExactly('2', '3');
     }
 
     private void send(String name, int key, String day) throws Exception {

@@ -7,12 +7,13 @@ import io.landfall.servers.FolderAsHdfs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LedgerWatchTest {
     @Test
-    void noticesEntriesContractsAndALostHdfsAndNothingElse(@TempDir Path root) throws Exception {
+    void noticesEntriesChangesContractsAndALostHdfsAndNothingElse(@TempDir Path root) throws Exception {
         Path ledger = Files.createDirectories(root.resolve(Layout.ledger("sales")));
         Files.setLastModifiedTime(ledger, FileTime.fromMillis(0));
         LedgerWatch watch;
@@ -23,6 +24,11 @@ class LedgerWatchTest {
 
             Files.createFile(ledger.resolve("unit.jsonl"));
             assertThat(notices(watch, 1)).isTrue();
+
+            watch.expect("database", List.of("next.json", "other.json"));
+            assertThat(notices(watch, 2)).isFalse();
+            Files.createFile(root.resolve("next.json"));
+            assertThat(notices(watch, 2)).isTrue();
 
             Files.createDirectories(root.resolve(Layout.CONTRACT_SETS));
             assertThat(notices(watch, 5)).isTrue();

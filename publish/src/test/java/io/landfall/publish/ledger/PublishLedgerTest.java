@@ -93,7 +93,7 @@ class PublishLedgerTest extends PublishedRowsFixture {
 
         // A database that was lost finds all generations at once.
         startsWithAnEmptyDatabase();
-        assertThat(round()).isEqualTo(4);
+        assertThat(round()).as("only what counts is written").isEqualTo(1);
         assertThat(read("SELECT n FROM landfall.wells_north")).containsExactly("2");
         assertThat(read("SELECT name, generation, status FROM landfall.files ORDER BY name"))
                 .containsExactly("a.csv|2|sealed", "b.csv|2|withdrawn");
@@ -279,7 +279,7 @@ class PublishLedgerTest extends PublishedRowsFixture {
         publish(2, "{files: [parquet]}");
         writeFiles(outbox, "ru");
         Files.writeString(folder.resolve(".published.json"), "{");
-        assertThat(writeFiles(outbox, "ru")).isEqualTo(3);
+        assertThat(writeFiles(outbox, "ru")).isEqualTo(1);
         try (Stream<Path> all = Files.walk(folder)) {
             assertThat(all.filter(Files::isRegularFile)
                             .map(file -> file.getFileName().toString()))

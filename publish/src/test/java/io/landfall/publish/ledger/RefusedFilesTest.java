@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
+import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.internal.publish.TargetGaps;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -102,7 +104,7 @@ class RefusedFilesTest extends PublishedRowsFixture {
         startsAPublisher();
         assertThat(problems()).isEmpty();
         assertThat(read(ROWS)).containsExactly("1", "2", "4", "5", "6", "7");
-        assertThat(read("SELECT unit FROM landfall.published")).contains("u0123456789abcdef");
+        assertThat(round()).as("nothing stays due").isZero();
     }
 
     @Test
@@ -118,6 +120,26 @@ class RefusedFilesTest extends PublishedRowsFixture {
         now = now.plus(Duration.ofHours(1));
         assertThat(problems()).isEmpty();
         assertThat(read(ROWS)).containsExactly("-1", "2");
+    }
+
+    @Test
+    void notesTheGapOfAVersionUntilItIsClosed() throws Exception {
+        forbidNegativeNumbers();
+        add(file("b.csv", 1), "-1 AS n");
+        problems();
+        new GapNotes(files.client()).update(List.of(ledger.gaps()));
+        WebHdfsFiles stored = new WebHdfsFiles(files.client());
+        assertThat(TargetGaps.read(stored, "wells-north")).singleElement().satisfies(gap -> {
+            assertThat(gap.version()).isEqualTo(file("b.csv", 1).key());
+            assertThat(gap.inWords().english())
+                    .startsWith("PostgreSQL lacks the rows of this file: ")
+                    .contains("positive");
+        });
+
+        withdraw(file("b.csv", 2));
+        problems();
+        new GapNotes(files.client()).update(List.of(ledger.gaps()));
+        assertThat(TargetGaps.datasets(stored)).isEmpty();
     }
 
     @Test

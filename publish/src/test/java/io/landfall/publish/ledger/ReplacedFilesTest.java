@@ -23,6 +23,7 @@ class ReplacedFilesTest extends PublishedRowsFixture {
     void bothFilesChangeInOneTransactionWhicheverEntryIsMetFirst(boolean isEndFirst) throws Exception {
         seal(OLD, rows(OLD, "1 AS n"));
         round();
+        recordWrites("files", "wells_north");
         LedgerEntry.Builder end = LedgerEntry.of(UnitRef.of(ENDED), ENDED)
                 .replacedBy(new Successor(FIXED, FIXED.key(), ""))
                 .time(LedgerEntry.SEALED, SEALED);
@@ -37,7 +38,9 @@ class ReplacedFilesTest extends PublishedRowsFixture {
         round();
 
         assertThat(read("SELECT n FROM landfall.wells_north")).containsExactly("2");
-        assertThat(read("SELECT count(*), count(DISTINCT xmin::text) FROM landfall.files"))
+        assertThat(
+                        read(
+                                "SELECT count(*), (SELECT count(DISTINCT transaction) FROM landfall.writes) FROM landfall.files"))
                 .containsExactly("2|1");
     }
 }
