@@ -28,6 +28,7 @@
   @endif
   <p class="${paused ? "waiting" : "stored"}"><span class="state">${texts.get(paused ? "dataset.paused" : "dataset.active")}</span>
     ${contract.dataset()} · ${texts.get("version", contract.version())} · <a href="/?dataset=${contract.dataset()}">${texts.get("files")}</a>
+    · <a href="/datasets/${contract.dataset()}/history">${texts.get("changes.title")}</a>
     · <a href="/datasets/${contract.dataset()}/forms">${texts.get("forms.page")}</a>
     <span class="senders">· <a href="/datasets/${contract.dataset()}/builder">${texts.get("forms.build")}</a></span></p>
   <div id="overview" data-load="/datasets/${contract.dataset()}/overview?part=true">

@@ -7,6 +7,8 @@ import io.landfall.bot.file.Attention;
 import io.landfall.bot.file.page.FilePages;
 import io.landfall.bot.form.BuilderPages;
 import io.landfall.bot.form.FormPages;
+import io.landfall.bot.history.HistoryPages;
+import io.landfall.bot.history.VersionActions;
 import io.landfall.bot.link.LinkActions;
 import io.landfall.bot.link.LinkButtons;
 import io.landfall.bot.link.LinkGate;
@@ -54,8 +56,11 @@ final class WebFeatures {
                 new SamplePages(parts.webCommands, parts.hdfs, parts.datasets),
                 new RejectPages(parts.database, parts.webCommands, parts.hdfs),
                 this::addLinks,
+                new HistoryPages(parts.datasets, parts.histories, parts.hdfs, parts.webCommands),
+                new VersionActions(parts.datasets, parts.histories, parts.hdfs, parts.webCommands),
                 new Uploads(
                         parts.inbox,
+                        parts.histories,
                         parts.webCommands,
                         parts.datasets,
                         key -> parts.database.inTransaction(transaction -> parts.files.named(transaction, key))),

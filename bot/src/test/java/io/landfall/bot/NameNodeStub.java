@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -91,6 +92,11 @@ final class NameNodeStub implements AutoCloseable {
             return;
         }
         byte[] content = files.getOrDefault(path, new byte[0]);
+        String[] range = exchange.getRequestURI().getQuery().split("&offset=|&length=", -1);
+        if (range.length == 3) {
+            int from = Integer.parseInt(range[1]);
+            content = Arrays.copyOfRange(content, from, Math.min(content.length, from + Integer.parseInt(range[2])));
+        }
         boolean lists = exchange.getRequestURI().getQuery().contains("LISTSTATUS");
         if (lists) {
             List<Map<String, String>> names = files.keySet().stream()

@@ -13,6 +13,7 @@ import io.landfall.cli.contracts.TryCommand;
 import io.landfall.cli.data.AnswerCommand;
 import io.landfall.cli.data.CqlCommand;
 import io.landfall.cli.data.FetchCommand;
+import io.landfall.cli.data.HistoryCommand;
 import io.landfall.cli.data.PublishCommand;
 import io.landfall.cli.data.RejectsCommand;
 import io.landfall.cli.data.SendCommand;
@@ -140,6 +141,7 @@ public final class CommandTree {
             case LOGS -> new LogsCommand(local());
             case CLEAN -> new CleanCommand(local());
             case STATUS -> new StatusCommand(context);
+            case HISTORY -> new HistoryCommand(context);
             case FETCH -> new FetchCommand(context);
             case SEND -> new SendCommand(context);
             case ANSWER -> new AnswerCommand(context);

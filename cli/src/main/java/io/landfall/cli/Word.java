@@ -15,6 +15,7 @@ public enum Word {
     HELP(Group.START, Needs.INSTALLATION, "Show this, or the help of a verb"),
     COMPLETION(Group.START, Needs.LIBRARIES, "Print a script that completes verbs and options in bash and zsh"),
     SQL(Group.DATA, Needs.LIBRARIES, "Ask for current rows in SQL"),
+    HISTORY(Group.DATA, Needs.INSTALLATION, "List the changes of a dataset, with their effect on rows and totals"),
     CQL(Group.DATA, Needs.LIBRARIES, "Ask Cassandra, for datasets whose contracts want it"),
     NOTEBOOKS(Group.DATA, Needs.SOURCES, "Answer Spark Connect with all current rows, until Ctrl-C"),
     PUBLISH(Group.DATA, Needs.LIBRARIES, "Publish all rows of a dataset once more"),

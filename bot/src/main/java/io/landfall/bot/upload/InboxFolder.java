@@ -52,6 +52,11 @@ public final class InboxFolder {
         }
     }
 
+    /** Whether there certainly is a file at a path below the inbox. */
+    boolean has(String path) {
+        return Files.exists(inbox.resolve(path), LinkOption.NOFOLLOW_LINKS);
+    }
+
     /** Whether the inbox and each folder that is of no dataset lack a path. */
     public boolean lacksInEveryFolder(String path, Predicate<String> isOfDataset) {
         if (!isMounted() || !lacks(path)) {

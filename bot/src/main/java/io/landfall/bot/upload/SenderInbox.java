@@ -35,7 +35,6 @@ public final class SenderInbox {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration MAX_LEFTOVER_AGE = Duration.ofMinutes(10);
     private static final Duration MAX_PENDING = Duration.ofDays(7);
-    private static final Pattern ENDING = Pattern.compile("(?i)(\\.[^.]*(\\.(gz|zst|bz2))?)?$");
     private static final Pattern CHECKSUM = Pattern.compile("(?i).+\\.(sha256|md5)");
     private static final String IS_PENDING = "is_data and generations >= (select count(*) from landed_file"
             + " where file_id = sender_upload.file_id and stage <> 'WAIT_ENDED')";
@@ -134,7 +133,7 @@ public final class SenderInbox {
                 checkOwn(contract, sender, file);
                 throw new RefusedUploadException(Reason.SAME_NAME, name);
             }
-            file = named(contract, folder, ENDING.matcher(name).replaceFirst(" (" + number + ")$0"));
+            file = named(contract, folder, UsedNames.numbered(name, number));
         }
         checkOwn(contract, sender, file);
         return file;

@@ -1,38 +1,57 @@
 package io.landfall.bot.upload;
 
 import io.javalin.http.BadRequestResponse;
+import io.javalin.http.ConflictResponse;
 import io.javalin.http.Context;
+import io.javalin.http.Handler;
+import io.javalin.http.HandlerType;
 import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.dataset.Histories;
 import io.landfall.bot.person.Person;
+import io.landfall.bot.text.Texts;
+import io.landfall.bot.upload.SenderInbox.SameName;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.command.Role;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.sender.Senders;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Puts files that were sent on the page into the inbox, and records who sent them. */
+/**
+ * Puts files that were sent on the page into the inbox, and records who sent them. Before each PUT, the page asks the same address with
+ * POST whether a person must choose, so that a file is sent only once.
+ */
 public final class Uploads implements WebFeature {
 
     private final InboxFolder inbox;
+    private final UsedNames names;
     private final WebCommands commands;
     private final Datasets datasets;
     private final Function<String, Optional<FileRef>> files;
 
     /** Puts files into this inbox; {@code files} finds a known file by its key. */
     public Uploads(
-            InboxFolder inbox, WebCommands commands, Datasets datasets, Function<String, Optional<FileRef>> files) {
+            InboxFolder inbox,
+            Histories histories,
+            WebCommands commands,
+            Datasets datasets,
+            Function<String, Optional<FileRef>> files) {
         this.inbox = inbox;
+        this.names = new UsedNames(inbox, histories);
         this.commands = commands;
         this.datasets = datasets;
         this.files = files;
@@ -40,21 +59,24 @@ public final class Uploads implements WebFeature {
 
     @Override
     public void addTo(JavalinDefaultRoutingApi routes) {
-        routes.put("/inbox/{name}", context -> take(context, ""));
-        routes.put("/inbox/{dataset}/{name}", context -> take(context, context.pathParam("dataset")));
-        routes.put("/files/{key}/instead/{name}", context -> put(context, "", () -> known(context)));
-        routes.put(
+        Map<String, Handler> all = Map.of(
+                "/inbox/{name}", context -> take(context, ""),
+                "/inbox/{dataset}/{name}", context -> take(context, context.pathParam("dataset")),
+                "/files/{key}/instead/{name}", context -> put(context, "", true, () -> known(context)),
                 "/files/{key}/beside/{name}",
-                context -> put(context, "", () -> {
-                    String other = known(context);
-                    return other.substring(0, other.lastIndexOf('/') + 1) + context.pathParam("name");
-                }));
+                        context -> put(context, "", false, () -> {
+                            String other = known(context);
+                            return other.substring(0, other.lastIndexOf('/') + 1) + context.pathParam("name");
+                        }));
+        all.forEach(routes::put);
+        all.forEach(routes::post);
     }
 
     private void take(Context context, String dataset) throws IOException {
         put(
                 context,
                 dataset,
+                false,
                 () -> (dataset.isEmpty() ? "" : dataset + "/")
                         + senderFolder(context, dataset)
                         + context.pathParam("name"));
@@ -82,21 +104,60 @@ public final class Uploads implements WebFeature {
     }
 
     /** The place is looked up only for a person who may send. */
-    private void put(Context context, String dataset, Supplier<String> place) throws IOException {
+    private void put(Context context, String dataset, boolean replaces, Supplier<String> place) throws IOException {
         String name = context.pathParam("name");
         Person person = commands.permit(context, Role.SENDER, "send " + dataset + "/" + name);
         String problem = InboxFolder.problem(dataset, name);
         if (!problem.isEmpty()) {
             throw new BadRequestResponse(Pages.texts(context).get(problem));
         }
-        String path = place.get();
-        if (path.equals(name) && "true".equals(context.queryParam("new"))) {
-            inbox.put(InboxNames.newMarker(name), InputStream.nullInputStream());
+        String wanted = place.get();
+        if (context.method().equals(HandlerType.POST)) {
+            ask(context, !replaces && names.isUsed(wanted));
+            return;
         }
+        String path = names.claim(wanted, replaces ? SameName.REPLACE : choice(context, wanted))
+                .orElseThrow(() -> new ConflictResponse(Pages.texts(context).get("upload.same.refused")));
         try (InputStream content = context.req().getInputStream()) {
+            if (wanted.equals(name) && "true".equals(context.queryParam("new"))) {
+                inbox.put(InboxNames.newMarker(path), InputStream.nullInputStream());
+            }
             inbox.put(path, content);
+        } finally {
+            names.release(path);
         }
         commands.recordSent(person, path);
         context.status(HttpStatus.NO_CONTENT);
+    }
+
+    private static void ask(Context context, boolean isUsed) {
+        Texts texts = Pages.texts(context);
+        context.status(isUsed ? HttpStatus.OK : HttpStatus.NO_CONTENT);
+        if (isUsed) {
+            context.contentType("application/json")
+                    .result(Json.bytes(Map.of(
+                            "question",
+                            texts.get("upload.same", context.pathParam("name")),
+                            "keep",
+                            texts.get("link.same.keep"),
+                            "replace",
+                            texts.get("link.same.replace"),
+                            "cancel",
+                            texts.get("link.same.cancel"))));
+        }
+    }
+
+    /** Programs that were written for contracts without a series overwrite unasked. */
+    private SameName choice(Context context, String path) {
+        boolean hasSeries = path.contains("/")
+                && datasets.contract(path.substring(0, path.indexOf('/')))
+                        .flatMap(DatasetContract::series)
+                        .isPresent();
+        return switch (Objects.requireNonNullElse(context.queryParam("same"), hasSeries ? "ask" : "replace")) {
+            case "ask" -> SameName.REFUSE;
+            case "replace" -> SameName.REPLACE;
+            case "keep" -> SameName.KEEP_BOTH;
+            default -> throw new BadRequestResponse(Pages.texts(context).get("upload.same.unknown"));
+        };
     }
 }

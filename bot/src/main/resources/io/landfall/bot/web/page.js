@@ -243,18 +243,41 @@ document.addEventListener("change", (event) => {
   }
 });
 
+/** Asks what to do with a file whose name is in use. Returns "keep", "replace" or "cancel". */
+function chooseForSameName(words) {
+  const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
+  const dialog = make("dialog", { className: "same-name", ariaLabel: words.question });
+  const form = make("form", { method: "dialog" });
+  form.append(...["keep", "replace", "cancel"].map((value) => make("button", { value, textContent: words[value] })));
+  dialog.append(make("p", { textContent: words.question }), form);
+  document.body.append(dialog);
+  dialog.showModal();
+  return new Promise((chosen) => dialog.addEventListener("close", () => {
+    dialog.remove();
+    chosen(dialog.returnValue || "cancel");
+  }));
+}
+
 /** Sends files to an address, followed by their names. */
 async function sendFiles(files, address, sender, texts) {
+  let sent = 0;
   for (const file of files) {
     tell(`${file.name} …`);
-    const query = sender ? `?${new URLSearchParams({ sender })}` : address === "/inbox" ? "?new=true" : "";
-    const answer = await request(`${address}/${encodeURIComponent(file.name)}${query}`, { method: "PUT", body: file });
+    const query = new URLSearchParams(sender ? { sender } : address === "/inbox" ? { new: true } : {});
+    const place = `${address}/${encodeURIComponent(file.name)}`;
+    const check = await request(`${place}?${query}`, { method: "POST" });
+    query.set("same", check.status === 200 ? await chooseForSameName(await check.json()) : "ask");
+    if (query.get("same") === "cancel") {
+      continue;
+    }
+    sent++;
+    const answer = check.ok ? await request(`${place}?${query}`, { method: "PUT", body: file }) : check;
     if (!answer.ok) {
       tell(`${texts.failed ?? ""} ${file.name}: ${await answer.text()}`, true);
       return;
     }
   }
-  tell(texts.sent);
+  tell(sent ? texts.sent : "");
 }
 
 /** A sender is chosen for one upload only: the next file is mostly another one's. */

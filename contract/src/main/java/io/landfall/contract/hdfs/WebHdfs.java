@@ -123,6 +123,11 @@ public final class WebHdfs {
         return http.bytes(address(path, "OPEN"));
     }
 
+    /** At most so many bytes from an offset on, of a file that may be gone. */
+    public Optional<byte[]> bytes(String path, long offset, int length) throws IOException, InterruptedException {
+        return http.bytes(address(path, "OPEN&offset=" + offset + "&length=" + length));
+    }
+
     /** Copies a file to this machine. */
     public void download(String path, Path copy) throws IOException, InterruptedException {
         http.download(address(path, "OPEN"), copy);

@@ -1,0 +1,72 @@
+package io.landfall.bot.upload;
+
+import io.landfall.bot.dataset.Histories;
+import io.landfall.bot.upload.SenderInbox.SameName;
+import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.layout.CorrectionName;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.text.NameSpellings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Which paths of the inbox an upload on the page would overwrite. */
+final class UsedNames {
+    private static final Pattern ENDING = Pattern.compile("(?i)(\\.[^./]*(\\.(gz|zst|bz2))?)?$");
+
+    private final InboxFolder inbox;
+    private final Histories histories;
+
+    /** Paths of uploads that are under way. */
+    private final List<String> claimed = new ArrayList<>();
+
+    UsedNames(InboxFolder inbox, Histories histories) {
+        this.inbox = inbox;
+        this.histories = histories;
+    }
+
+    /** {@code may.csv.gz} becomes {@code may (2).csv.gz}. */
+    static String numbered(String name, int number) {
+        return ENDING.matcher(name).replaceFirst(" (" + number + ")$0");
+    }
+
+    /** Whether a file is there or on its way, or has left rows under this name. A table of corrections replaces nothing. */
+    synchronized boolean isUsed(String path) {
+        String[] names = path.split("/", 2);
+        boolean isOfDataset = names.length == 2 && FileRef.isDataset(names[0]);
+        if (isOfDataset && CorrectionName.matches(names[0], names[1])) {
+            return false;
+        }
+        return NameSpellings.of(path).stream().anyMatch(spelling -> claimed.contains(spelling) || inbox.has(spelling))
+                || (isOfDataset && hasRows(names[0], names[1]));
+    }
+
+    private boolean hasRows(String dataset, String name) {
+        return histories
+                .read(
+                        dataset,
+                        state -> FileRef.idsOf(dataset, name).stream()
+                                .flatMap(id -> state.versionsAt(id).stream())
+                                .anyMatch(version ->
+                                        state.counts(version) || version.status() == Decision.Status.WAITING))
+                .orElse(false);
+    }
+
+    /** The path that an upload gets, until it is {@linkplain #release released}; empty if a person must choose. */
+    synchronized Optional<String> claim(String wanted, SameName choice) {
+        String path = wanted;
+        for (int number = 2; choice != SameName.REPLACE && isUsed(path); number++) {
+            if (choice == SameName.REFUSE) {
+                return Optional.empty();
+            }
+            path = numbered(wanted, number);
+        }
+        claimed.add(path);
+        return Optional.of(path);
+    }
+
+    synchronized void release(String path) {
+        claimed.remove(path);
+    }
+}

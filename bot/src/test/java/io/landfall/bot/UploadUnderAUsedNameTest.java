@@ -1,0 +1,85 @@
+package io.landfall.bot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.chat.Browser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class UploadUnderAUsedNameTest {
+    private static final String REPORT = "/inbox/" + Offices.DATASET + "/report.csv";
+
+    @TempDir
+    private Path folder;
+
+    private Path inInbox(String name) {
+        return folder.resolve("inbox/" + Offices.DATASET).resolve(name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aProgramOverwritesUnaskedOnlyWithoutASeries(boolean hasSeries) throws Exception {
+        try (Offices offices = new Offices(
+                folder, Offices.CONTRACT + (hasSeries ? "  - {property: landfall.series, value: additions}\n" : ""))) {
+            offices.look();
+            offices.ask("PUT", REPORT, "March");
+            assertThat(offices.ask("PUT", REPORT, "April").statusCode()).isEqualTo(hasSeries ? 409 : 204);
+            assertThat(offices.ask("PUT", REPORT + "?same=ask", "May").statusCode())
+                    .isEqualTo(409);
+            assertThat(offices.ask("PUT", REPORT + "?same=maybe", "May").statusCode())
+                    .isEqualTo(400);
+            assertThat(inInbox("report.csv")).hasContent(hasSeries ? "March" : "April");
+        }
+    }
+
+    @Test
+    void aFileThatLeftTheFolderKeepsItsNameWhileItsRowsCount() throws Exception {
+        try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
+            new TestHistory(offices.hdfs, Offices.DATASET)
+                    .seal(TestHistory.entry(TestEvents.file("report.csv"), "", 1, Instant.EPOCH)
+                            .build());
+            offices.lone.bot.parts.histories.refresh(Offices.DATASET);
+            offices.ask("PUT", REPORT + "?same=keep", "April");
+            assertThat(inInbox("report.csv")).doesNotExist();
+            assertThat(inInbox("report (2).csv")).hasContent("April");
+        }
+    }
+
+    @Test
+    void thePageAsksFirst(@TempDir Path profile) throws Exception {
+        try (Offices offices = new Offices(folder, Offices.CONTRACT);
+                Browser browser = Browser.start(profile, false)) {
+            offices.look();
+            offices.ask("PUT", REPORT, "March");
+            browser.driver().get(offices.address("/?dataset=" + Offices.DATASET));
+            choose(browser, "cancelled");
+            assertThat(PageFit.problems(browser, "same-name")).isEmpty();
+            browser.click("dialog button", "Cancel");
+
+            choose(browser, "April");
+            browser.click("dialog button", "Keep both");
+            browser.await("#notice", "Sent.");
+            assertThat(inInbox("report.csv")).hasContent("March");
+            assertThat(inInbox("report (2).csv")).hasContent("April");
+
+            choose(browser, "March, corrected");
+            browser.click("dialog button", "Replace");
+            browser.await("#notice", "Sent.");
+            assertThat(inInbox("report.csv")).hasContent("March, corrected");
+        }
+    }
+
+    private void choose(Browser browser, String content) throws IOException {
+        browser.all("#chosen")
+                .get(0)
+                .sendKeys(
+                        Files.writeString(folder.resolve("report.csv"), content).toString());
+        browser.await("dialog[open]", "There is a file named «report.csv» already");
+    }
+}
