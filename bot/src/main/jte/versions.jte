@@ -17,7 +17,7 @@
           @for(var kept : other.known().kept().filter(each -> each.hasOriginal()).stream().toList())
             !{String address = "/datasets/" + file.file().dataset() + "/versions/" + kept.version().id();}
             <div class="remedies senders">
-              <a class="button" href="${address}/original">${texts.get("version.download")}</a>
+              <a class="button senders" href="${address}/original">${texts.get("version.download")}</a>
               @if(kept.canBeReinstated())<button data-post="${address}/reinstate">${texts.get("version.reinstate")}</button>@endif
             </div>
           @endfor</td>

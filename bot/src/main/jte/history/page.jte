@@ -28,12 +28,12 @@
             @for(var version : line.versions())
               !{var file = version.file();}
               <li>
-                <span><a href="/files/${file.key()}"><bdi>${file.name()}</bdi></a> <small>${texts.said(version.inWords())}</small></span>
+                <span><a href="${address}/files/${version.path()}"><bdi>${file.name()}</bdi></a> <small>${texts.said(version.inWords())}</small></span>
                 @if(version.isKept())
                   <span class="remedies senders">
-                    <a class="button" href="${address}/versions/${file.key()}/original">${texts.get("changes.download")}</a>
+                    <a class="button" href="${address}/versions/${file.key()}/original">${texts.get("version.download")}</a>
                     @if(version.canCountAgain())
-                      <button data-post="${address}/versions/${file.key()}/reinstate" data-confirm="${texts.get("changes.reinstate.sure", file.name())}">${texts.get("changes.reinstate")}</button>
+                      <button data-post="${address}/versions/${file.key()}/reinstate" data-confirm="${texts.get("changes.reinstate.sure", file.name())}">${texts.get("version.reinstate")}</button>
                     @endif
                   </span>
                 @endif

@@ -86,7 +86,7 @@ class HistoryPagesTest {
             browser.driver().executeScript("window.confirm = () => true");
             browser.click("#change-2 > button", "Undo");
             browser.await("#notice", "undo done");
-            browser.click("#change-1 button", "Count again");
+            browser.click("#change-1 button", "Count it again");
             browser.await("#notice", "reinstate done");
             assertThat(offices.commands())
                     .map(Command::arguments)

@@ -170,7 +170,7 @@ class FollowHistoryTest extends ChangesFixture {
         Files.createDirectories(written(""));
         Files.writeString(written("a.csv.csv"), "n\nuntouched\n");
         Files.writeString(written(".published.json"), """
-                {"kinds": ["csv"], "exactCsv": false, "units": [], "files": {"%s":
+                {"kinds": ["CSV"], "exactCsv": false, "units": [], "files": {"%s":
                   {"generation": 1, "sealedAt": "2026-01-02T03:04:05Z", "name": "a.csv", "months": []}}}
                 """.formatted(first.path()));
         Files.delete(hdfs.resolve(Layout.curated(UnitRef.of(file("a.csv", 1)), DAY, 0)));

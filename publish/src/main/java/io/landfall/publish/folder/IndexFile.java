@@ -61,7 +61,7 @@ final class IndexFile {
             if (json instanceof ObjectNode old && old.has("files")) {
                 convert(old);
             }
-            return Optional.ofNullable(Json.mapper().treeToValue(json, FolderIndex.class))
+            return Optional.of(Json.read(Json.bytes(json), FolderIndex.class))
                     .filter(index -> Stream.concat(index.written().stream(), index.names().values().stream())
                             .allMatch(this::isInside));
         } catch (JsonProcessingException | UncheckedIOException | IllegalArgumentException e) {

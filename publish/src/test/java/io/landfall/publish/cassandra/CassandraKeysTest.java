@@ -47,6 +47,8 @@ class CassandraKeysTest {
                 CassandraTarget target = new CassandraTarget(address)) {
             session.execute("CREATE TABLE landfall_files (dataset text, file_id text, generation int, sealed bigint,"
                     + " parts text, PRIMARY KEY (dataset, file_id))"); // as 1.0 made it
+            session.execute(
+                    "INSERT INTO landfall_files (dataset, file_id, generation, sealed, parts) VALUES ('shop-orders', '0123456789abcdef', 2, 0, '[]')");
             for (String rule : List.of("", "last", "first")) {
                 history.apply(rule);
                 for (int round = 0; round < ROUNDS; round++) {
@@ -65,6 +67,9 @@ class CassandraKeysTest {
                                     .contains(amount));
                 }
             }
+            assertThat(session.execute("SELECT * FROM landfall_files").all())
+                    .as("taken over")
+                    .isEmpty();
         }
     }
 

@@ -76,7 +76,7 @@ class MonthlyRowsTest extends PublishedRowsFixture {
         send("c.csv", 1, "2026-05-02");
         Files.writeString(
                 written(".published.json"), """
-                {"kinds": ["csv"], "month": "day", "units": [], "files": {"%s":
+                {"kinds": ["CSV"], "month": "day", "units": [], "files": {"%s":
                   {"generation": 1, "sealedAt": "2026-01-02T03:04:05Z", "name": "a.csv", "months": ["2026-04"]}}}
                 """.formatted(file("a.csv", 1).fileId()));
 

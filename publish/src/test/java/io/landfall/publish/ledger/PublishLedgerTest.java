@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.Ledger;
+import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.publish.PublishedRowsFixture;
 import io.landfall.publish.folder.FolderTarget;
@@ -270,7 +272,10 @@ class PublishLedgerTest extends PublishedRowsFixture {
         FileRef gone = file("2026/may.csv.gz", 2);
         seal(UnitRef.of(gone), List.of(entry(UnitRef.of(gone), gone).withdrawn()));
         FileRef other = file("2026/may.txt", 1);
-        seal(other, rows(other, "2 AS n"));
+        LedgerEntry later = entry(UnitRef.of(other), other, rows(other, "2 AS n"))
+                .time(LedgerEntry.SEALED, SEALED.plusSeconds(1))
+                .build();
+        Files.write(hdfs.resolve(later.path()), Ledger.lines(List.of(later)));
         writeFiles(outbox, "ru");
         assertThat(folder.resolve("2026/may.xlsx")).doesNotExist();
         assertThat(folder.resolve("2026/may.txt.csv")).content().endsWith("n\n2\n");

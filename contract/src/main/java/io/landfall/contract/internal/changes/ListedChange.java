@@ -61,7 +61,8 @@ public record ListedChange(
                             Objects.requireNonNull(before.get(renamed.get(0).id()))
                                     .name());
         }
-        if (shown.isEmpty() && change.effect().slices().isEmpty()) {
+        if ((shown.isEmpty() || change.cause().kind() == Change.Kind.REVIEW)
+                && change.effect().slices().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new ListedChange(

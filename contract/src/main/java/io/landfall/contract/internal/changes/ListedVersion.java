@@ -13,9 +13,10 @@ import java.util.Set;
  * What has become of a version that a change is about.
  *
  * @param file the two halves of its id, and its name of today
+ * @param path the file id of that name
  * @param isKept whether it is neither erased nor expired
  */
-public record ListedVersion(FileRef file, FileStatus status, boolean isKept) {
+public record ListedVersion(FileRef file, String path, FileStatus status, boolean isKept) {
     public static ListedVersion of(Version then, DatasetState state) {
         Optional<Version> now = state.version(then.id());
         String[] id = then.id().split("-g", 2);
@@ -25,6 +26,7 @@ public record ListedVersion(FileRef file, FileStatus status, boolean isKept) {
                         id[0],
                         Integer.parseInt(id[1]),
                         now.orElse(then).name()),
+                now.orElse(then).path(),
                 now.map(state::status).orElse(FileStatus.EXPIRED),
                 now.filter(version -> version.status() != Decision.Status.ERASED)
                         .isPresent());

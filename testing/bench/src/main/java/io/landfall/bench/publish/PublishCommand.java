@@ -139,7 +139,8 @@ public final class PublishCommand implements Callable<Integer> {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         try (Statement statement = postgres.createStatement()) {
             while (true) {
-                try (ResultSet files = statement.executeQuery("SELECT count(*) FROM landfall.files")) {
+                try (ResultSet files =
+                        statement.executeQuery("SELECT count(*) FROM landfall.files WHERE status = 'sealed'")) {
                     files.next();
                     if (files.getInt(1) > 0) {
                         return;
