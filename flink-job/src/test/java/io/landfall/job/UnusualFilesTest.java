@@ -111,7 +111,12 @@ class UnusualFilesTest {
 
         send("withdraw", confirmed, Map.of("reason", "wrong after all"));
         job.drop("warn-ended", "d.csv", content("d", 4_000, 5));
-        assertThat(isAmber(next(alike))).isFalse();
+        // It has no row of the file that it overwrites, and is amber for that alone.
+        assertThat(Unusual.of(next(alike)))
+                .singleElement()
+                .asString()
+                .contains("d.csv")
+                .doesNotContain("what it was");
         assertThat(isAmber(drop("warn-ended", "e", 500))).isTrue();
     }
 

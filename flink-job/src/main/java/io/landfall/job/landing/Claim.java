@@ -93,14 +93,10 @@ public record Claim(
         return reprocess.filter(Reprocess::keepsLayout).isPresent();
     }
 
-    /** All answers that one of its files is read with. */
+    /** The answers that one of its files is read with until its sender is known. */
     public Map<String, String> answersFor(ClaimedFile file) {
-        return answersFor(file, Optional.empty());
-    }
 
-    /** The same once the id of its sender is known. */
-    public Map<String, String> answersFor(ClaimedFile file, Optional<String> sender) {
-        Map<String, String> all = new HashMap<>(LastingAnswers.forSender(file.lastingAnswers(), sender));
+        Map<String, String> all = new HashMap<>(LastingAnswers.forSender(file.lastingAnswers(), Optional.empty()));
         all.putAll(ownAnswers());
         return all;
     }
