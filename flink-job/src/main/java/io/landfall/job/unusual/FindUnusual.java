@@ -45,6 +45,9 @@ import java.util.stream.Stream;
 public final class FindUnusual {
     private static final String STAGE = "sealing";
 
+    /** These notes come from the history, which decides about them anew. */
+    private static final Set<String> DOUBTS = Set.of("unusual.doubt", "unusual.repeats");
+
     private final Commits commits;
     private final FileHistory history;
     private final ComparisonLog log;
@@ -147,7 +150,7 @@ public final class FindUnusual {
     private Compared compare(
             Manifest manifest, DatasetContract contract, List<Candidate> files, Collection<Compared> known)
             throws IOException {
-        // Asked many times for each file, always with the same instances.
+        // By identity, since the baseline checks the same instances for each file.
         Set<FileRef> ended = Collections.newSetFromMap(new IdentityHashMap<>());
         ended.addAll(commits.read(
                 contract.dataset(),
@@ -187,7 +190,9 @@ public final class FindUnusual {
         if (before.isEmpty()) {
             return Comparison.notes(profile, baseline.peersOf(profile), contract);
         }
-        List<Message> reasons = Unusual.of(before.get());
+        List<Message> reasons = Unusual.of(before.get()).stream()
+                .filter(reason -> !DOUBTS.contains(reason.code()))
+                .toList();
         if (reasons.isEmpty()
                 && !before.get().corrections().equals(candidate.file().corrections())
                 && 2 * before.get().rows().stored() > candidate.rows().stored()) {
