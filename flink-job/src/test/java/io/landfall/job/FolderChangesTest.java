@@ -63,7 +63,7 @@ class FolderChangesTest {
                 status: active
                 schema:
                   - name: rows
-                    properties: [{name: day, logicalType: date}, {name: amount, logicalType: integer}]
+                    properties: [{name: day, logicalType: date}, {name: item, logicalType: string}, {name: amount, logicalType: integer}]
                 customProperties: [%s]
                 """.formatted(dataset, property));
     }
@@ -73,7 +73,7 @@ class FolderChangesTest {
         job.drop(
                 dataset,
                 name,
-                "day,amount\n2026-0%d-01,10\n2026-0%<d-02,11\n2026-0%<d-03,%d\n"
+                "day,item,amount\n2026-0%d-01,tea,10\n2026-0%<d-02,jam,11\n2026-0%<d-03,oil,%d\n"
                         .formatted(month, amount)
                         .getBytes(StandardCharsets.UTF_8));
         RunningJob.await(
