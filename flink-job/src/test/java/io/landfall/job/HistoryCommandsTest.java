@@ -10,6 +10,7 @@ import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Change.Kind;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -121,6 +122,30 @@ class HistoryCommandsTest {
         sales.done("stop", "reopen", "question", "doubt:repeats");
         sales.send("Nord/e.csv", "C,03-03,32");
         assertThat(sales.status("Nord/e.csv")).isEqualTo(FileStatus.WAITS);
+    }
+
+    @Test
+    void doesOnlyWhatTheLedgerCanExpressDuringAnUpgrade() throws Exception {
+        OfficeDataset sales = dataset("upgraded", "");
+        sales.send("a.csv", "A,03-01,10", "B,03-02,20", "C,03-03,30");
+        sales.send("b.csv", "A,03-01,10", "B,03-02,21");
+        String question = sales.question("b.csv");
+        hdfs.delete(HistoryLayout.IN_FORCE);
+        try {
+            assertThat(List.of(
+                            sales.ask("undo", "undo", "change", 1),
+                            sales.ask("update", "answer", "question", question, "choice", "update")))
+                    .extracting(result -> result.coded().code())
+                    .containsOnly("command.not-in-force");
+            sales.done("replace", "answer", "question", question, "choice", "replace");
+            assertThat(sales.rows()).isEqualTo("A=10 B=21");
+            sales.done("swap", "replace", "fileId", "a.csv", "other", "b.csv");
+            assertThat(sales.rows()).isEqualTo("A=10 B=20 C=30");
+        } finally {
+            hdfs.write(HistoryLayout.IN_FORCE, new byte[0]);
+        }
+        sales.done("replace", "answer", "question", question, "choice", "replace");
+        assertThat(sales.rows()).isEqualTo("A=10 B=20 C=30");
     }
 
     @Test

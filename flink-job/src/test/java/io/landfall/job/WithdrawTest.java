@@ -185,7 +185,8 @@ class WithdrawTest {
                         "SELECT name, age FROM " + job.parquet(tuesday, Part.Kind.CURATED) + " ORDER BY name"))
                 .containsExactly("Fotheringham|8", "Happenstance|7", "Ostrogradsky|63");
         assertThat(ask("back", "reprocess", file("alone.csv")).message())
-                .isEqualTo("alone.csv was withdrawn, and its copy is removed; put it into the inbox again");
+                .isEqualTo(
+                        "alone.csv was withdrawn, and its copy is removed; the same bytes stay withdrawn, so send a changed file");
         assertThat(ask("again", "reprocess", file("tuesday.csv")).outcome()).isEqualTo(Outcome.DONE);
         assertThat(job.closed("patients", "tuesday.csv", 2).rows()).isEqualTo(tuesday.rows());
 

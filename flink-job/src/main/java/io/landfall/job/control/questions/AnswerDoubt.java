@@ -34,6 +34,9 @@ import java.util.Optional;
 final class AnswerDoubt {
     private static final String PLAN = "doubt";
 
+    /** Begins the cause of the change that gives a lasting answer to other versions. It is not taken back for one of them. */
+    private static final String FOR_OTHERS = "from now on ";
+
     /** An older answer is taken back by {@code undo} with its number. */
     private static final int MAX_SEARCHED_CHANGES = 10_000;
 
@@ -166,8 +169,8 @@ final class AnswerDoubt {
                         sender)));
         LastingAnswers all = LastingAnswers.read(hdfs, contract.dataset());
         Message done = Message.of("answer.lasting-doubt").with("choice", choice.label());
-        Change.Cause cause = new Change.Cause(
-                Change.Kind.ANSWER, "from now on " + order.id(), clock.instant(), order.person(), done, 0);
+        Change.Cause cause =
+                new Change.Cause(Change.Kind.ANSWER, FOR_OTHERS + order.id(), clock.instant(), order.person(), done, 0);
         return OrderedChanges.reply(
                 done,
                 changes.commit(
@@ -200,7 +203,10 @@ final class AnswerDoubt {
             Change change = new History(hdfs, dataset).change(number).orElseThrow();
             Optional<Version> old = find(change.before(), id.get());
             if (old.flatMap(version -> version.decision().doubt()).isPresent()) {
-                return change.cause().kind() == Change.Kind.ANSWER ? number : 0;
+                return change.cause().kind() == Change.Kind.ANSWER
+                                && !change.cause().id().startsWith(FOR_OTHERS)
+                        ? number
+                        : 0;
             }
             if (old.isEmpty() && find(change.versions(), id.get()).isPresent()) {
                 break;
