@@ -145,19 +145,18 @@ final class LedgerGaps {
                         && version.path().equals(path))
                 .filter(any -> state.place(path).orElseThrow().outcome() == Place.Outcome.READ);
         Optional<Doubt> doubt = waiting.flatMap(version -> version.decision().doubt());
-        if (doubt.isEmpty() || newest.isEmpty()) {
+        if (doubt.isEmpty()) {
             return Optional.empty();
         }
         return new FileHistory(hdfs)
                 .entry(waiting.orElseThrow().stored().file())
                 .map(read -> file -> Entries.withoutRows(read, UnitRef.of(file), file)
-                        .version(newest.get().bytes(), newest.get().modified())
                         .failed(Entries.asking(doubt.get().question())));
     }
 
     private LedgerEntry.Builder end(FileRef file, LedgerEntry ended, LedgerEntry newest) {
-        LedgerEntry.Builder entry = Entries.withoutRows(ended, UnitRef.of(file), file)
-                .version(newest.bytes(), newest.modified())
+        LedgerEntry.Builder entry = Entries.withoutRows(newest, UnitRef.of(file), file)
+                .sender(ended.sender())
                 .content(Optional.empty(), ended.sha256())
                 .companions(KeptCompanion.seen(newest.companions()), Map.of())
                 .layout(Optional.empty())
