@@ -99,7 +99,9 @@ class FolderLifeTest {
     void aCopyIsRecognisedAfterItsKeyHasAnotherType(boolean series) throws Exception {
         SalesFolder sales = sales(series);
         sales.send("a.csv", MARCH);
-        sales.edit("logicalType: integer", "logicalType: string").send("b.csv", EDITED);
+        sales.edit("logicalType: integer", "logicalType: string")
+                .edit("version: 1.0.0", "version: 2.0.0")
+                .send("b.csv", EDITED);
         sales.answer("b.csv", "replace");
         sales.hasSettledAt(45, "b.csv");
     }
