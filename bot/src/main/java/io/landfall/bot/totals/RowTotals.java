@@ -25,11 +25,12 @@ import java.util.stream.Stream;
 public final class RowTotals {
 
     private static final String CELLS = """
-            SELECT cells.*, file_id, coalesce(sender.value, '') AS sender, coalesce(arrived_at, sealed_at) AS arrived, rejected
+            SELECT cells.*, coalesce(file_id, '') AS file_id, coalesce(sender.value, '') AS sender,
+                   coalesce(arrived_at, sealed_at, now()) AS arrived, rejected
             FROM (SELECT _file, unit, count(*) AS all_rows, min(t) AS first, max(t) AS last, %s AS as_of, %s
                   FROM (SELECT *, %s AS counts FROM (SELECT *, date_trunc('%s', t) AS period FROM (%s) AS chosen) AS dated) AS marked
                   GROUP BY _file, period, unit) AS cells
-            JOIN landfall.files USING (_file)
+            LEFT JOIN landfall.files USING (_file)
             LEFT JOIN landfall.parameters sender ON sender._file = cells._file AND sender.name = ?""";
     private static final String GROUPS = """
             SELECT label, 0 AS as_of, %s FROM (SELECT *, true AS counts FROM (%s) AS chosen) AS marked
