@@ -1,5 +1,6 @@
 package io.landfall.system.demo;
 
+import io.landfall.deployer.status.OpenFiles;
 import static io.landfall.system.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -110,7 +111,7 @@ class RandomHistoriesIT {
                 int file = sends ? send() : withdraw();
                 readers.checkTable();
                 if (action == Action.SEND_AND_UNDO || action == Action.WITHDRAW_AND_UNDO) {
-                    succeed(cluster, "undo", dataset, Long.toString(lastDecision()));
+                    command("undo", dataset, Long.toString(lastDecision()));
                     if (sends && model.asks(file)) {
                         answer(file, "refuse"); // only the answer was undone
                     }
@@ -140,15 +141,21 @@ class RandomHistoriesIT {
             await(
                     "the question of " + dataset + "/" + name(file),
                     () -> cluster.command("answer", dataset).out().contains(": " + name(file) + "\n"));
-            succeed(cluster, "answer", dataset, choice, "--file", name(file));
+            command("answer", dataset, choice, "--file", name(file));
         }
 
         /** Never the first file, so that March has rows. */
-        private int withdraw() {
+        private int withdraw() throws Exception {
             int file = model.accepted().get(1 + random.nextInt(model.accepted().size() - 1));
-            succeed(cluster, "withdraw", dataset, name(file), "--reason", "a test");
+            command("withdraw", dataset, name(file), "--reason", "a test");
             model.set(file, false);
             return file;
+        }
+
+        /** The ledger follows a command with further generations, and a file takes no command while one is open. */
+        private void command(String... words) throws Exception {
+            await("an empty queue", () -> OpenFiles.of(cluster.system().webHdfs(), dataset).isEmpty());
+            succeed(cluster, words);
         }
 
         private long lastDecision() throws IOException {
