@@ -19,7 +19,7 @@ public record Cell(File file, Optional<Span> days, String unit, long rows, boole
     /**
      * A version that counts.
      *
-     * @param number tells it from the others; in PostgreSQL its {@code _file}
+     * @param number identifies it; in PostgreSQL its {@code _file}
      * @param sender as the contract calls it today; empty if it is unknown
      */
     public record File(int number, String fileId, String sender, Instant arrived, boolean hasRejects) {}
