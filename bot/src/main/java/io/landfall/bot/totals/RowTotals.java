@@ -34,7 +34,8 @@ public final class RowTotals {
             LEFT JOIN landfall.parameters sender ON sender._file = cells._file AND sender.name = ?""";
     private static final String GROUPS = """
             SELECT label, 0 AS as_of, %s FROM (SELECT *, true AS counts FROM (%s) AS chosen) AS marked
-            WHERE unit = ANY (?) GROUP BY 1 ORDER BY abs(sum(n)) DESC NULLS LAST, 1 LIMIT ?""";
+            WHERE unit = ANY (?) GROUP BY 1
+            ORDER BY abs(coalesce(sum(n * w) / nullif(sum(w) FILTER (WHERE n IS NOT NULL), 0), sum(n))) DESC NULLS LAST, 1 LIMIT ?""";
     private static final String IS_LAST =
             "t = max(t) FILTER (WHERE n IS NOT NULL) OVER (PARTITION BY _file, period, unit)";
 
