@@ -1,6 +1,5 @@
 package io.landfall.engine.history;
 
-import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
@@ -59,6 +58,7 @@ final class Admission {
         Version version = open.trial().get(open.id());
         return Optional.ofNullable(lasting.get(open.topic()))
                 .filter(answer -> answer != Answer.REFUSE && open.answers().contains(answer))
+                .filter(answer -> open.findings().stream().allMatch(finding -> finding.allowsUnasked(answer)))
                 .filter(answer -> open.findings().stream()
                         .allMatch(finding -> (answer == Answer.UPDATE && finding.topic() == Topic.REPEATS)
                                 || lasting.get(finding.topic()) == answer))
@@ -75,6 +75,12 @@ final class Admission {
         displacement.set(trial, id, Status.ACCEPTED, "");
         found.addAll(deliveries.replace(trial, trial.get(id)));
         if (trial.accepted(id).isEmpty()) {
+            // A later file of its delivery counts instead, and takes over the doubt about what this one has
+            // overwritten.
+            String later = trial.get(id).decision().successor();
+            found.forEach(loss ->
+                    trial.put(loss.other().with(loss.other().decision().to(Status.OVERWRITTEN, later))));
+            Doubts.note(trial, later, found);
             return new Case(id, trial, List.of());
         }
         List<Finding> foreign = overlaps.foreign(pending, pending.get(id));
@@ -91,7 +97,8 @@ final class Admission {
                         overlaps.inTime(pending, version, isNews),
                         deliveries.unclear(pending, version, isNews),
                         repetitions.find(pending, version, isNews),
-                        overlaps.late(pending, version, isNews))
+                        overlaps.late(pending, version, isNews),
+                        overlaps.uncompared(pending, version))
                 .flatMap(List::stream)
                 .forEach(finding -> found.putIfAbsent(finding.other().id(), finding));
         return List.copyOf(found.values());
@@ -205,14 +212,13 @@ final class Admission {
             Version other = finding.other();
             if (other.status() != Status.ACCEPTED) {
                 displacement.set(pending, other.id(), Status.REPLACED, id);
-            } else if (finding.topic() != Topic.LATE && pending.counts(other) && pending.counts(pending.get(id))) {
-                doubts.keepBoth(
-                        pending,
-                        id,
-                        other,
-                        Links.between(pending.get(id), other)
-                                .map(Decision.Link::answer)
-                                .orElse(Answer.ADD));
+            } else if (finding.isOnlyAccepted()) {
+                pending.put(Links.add(pending.get(id), other, Answer.STORE, finding.rows()));
+            } else if (Links.between(pending.get(id), other).isPresent()) {
+                pending.put(Links.widen(pending.get(id), other, finding.rows()));
+                pending.put(Links.widen(pending.get(other.id()), pending.get(id), finding.rows()));
+            } else if (pending.counts(other) && pending.counts(pending.get(id))) {
+                doubts.keepBoth(pending, id, other, Answer.ADD);
             }
         }
         doubt(pending, new Case(id, pending, List.of()));
@@ -235,7 +241,10 @@ final class Admission {
                 return false;
             }
         }
-        List<Finding> losses = deliveries.replace(trial, version);
+        List<Finding> losses = new ArrayList<>(deliveries.replace(trial, version));
+        if (!old.facts().equals(version.facts())) {
+            losses.addAll(overlaps.inTime(trial, version, pending::counts));
+        }
         pending.merge(trial);
         Doubts.note(pending, version.id(), losses);
         return true;

@@ -6,6 +6,7 @@ import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.engine.history.VersionRows.Shared;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -84,9 +85,9 @@ final class Displacement {
     private List<Loss> losses(Pending pending, Version version, boolean own, Predicate<Version> losers)
             throws IOException {
         List<Loss> losses = new ArrayList<>();
-        if (rules.searches(version.stored().file())
+        if (rules.keysMayEndRows()
                 || !version.decision().links().isEmpty()
-                || pending.at(version.path()).size() > 1) {
+                || pending.mayBeLinked(version.decision().line())) {
             Predicate<Version> wanted =
                     other -> displacesByRow(version, other) && (winsRow(version, other) ? losers.test(other) : own);
             for (Shared shared :
@@ -131,14 +132,19 @@ final class Displacement {
 
     /** The other accepted versions of its sender that share its time, if the series relates them by that. */
     List<Version> neighbours(Pending pending, Version version) {
-        if (!rules.displacesByTime() || version.stored().rows() == 0) {
+        if (!rules.displacesByTime() || !standsForItsTime(version)) {
             return List.of();
         }
         return pending.all(other -> other.status() == Status.ACCEPTED
                 && other.sender().equals(version.sender())
                 && shareTime(version, other)
-                && other.stored().rows() > 0
+                && standsForItsTime(other)
                 && !other.id().equals(version.id()));
+    }
+
+    /** A range of a topic is cut anywhere, so it is complete for no time. */
+    private static boolean standsForItsTime(Version version) {
+        return version.stored().rows() > 0 && !version.name().startsWith(FileRef.TOPIC);
     }
 
     private boolean shareTime(Version one, Version other) {

@@ -12,6 +12,7 @@ import io.landfall.contract.text.Sha256;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,7 @@ final class Doubts {
         }
 
         List<Answer> answers() {
-            return topic() == Topic.FOREIGN || topic() == Topic.LATE
+            return findings.get(0).isOnlyAccepted()
                     ? List.of(Answer.STORE, Answer.REFUSE)
                     : List.of(Answer.REPLACE, Answer.UPDATE, Answer.ADD, Answer.REFUSE);
         }
@@ -105,7 +106,13 @@ final class Doubts {
                 .map(Finding::recommended)
                 .distinct()
                 .toList();
-        Answer advice = advised.size() == 1 ? advised.get(0) : Answer.UPDATE;
+        Answer advice = advised.size() == 1
+                ? advised.get(0)
+                : open.findings().stream()
+                        .filter(Finding::excludesUpdate)
+                        .map(Finding::recommended)
+                        .findFirst()
+                        .orElse(Answer.UPDATE);
         Effect update = tried.get(Answer.UPDATE);
         if (Objects.equals(update, tried.get(Answer.ADD))
                 || (advice != Answer.UPDATE && Objects.equals(update, tried.get(Answer.REPLACE)))) {
@@ -138,7 +145,7 @@ final class Doubts {
         fork.merge(open.trial());
         for (Finding finding : open.findings()) {
             Version other = fork.get(finding.other().id());
-            if (answer == Answer.STORE || finding.topic() == Topic.LATE) {
+            if (finding.isOnlyAccepted()) {
                 fork.put(Links.add(fork.get(open.id()), other, Answer.STORE, finding.rows()));
             } else if (answer == Answer.REPLACE
                     || (finding.topic() == Topic.FEWER_ROWS
@@ -162,8 +169,14 @@ final class Doubts {
     private void leaveOut(Pending fork, Version version) throws IOException {
         displacement.set(fork, version.id(), Status.LEFT_OUT, "");
         if (version.status() == Status.ACCEPTED) {
-            for (Version ended : fork.all(other -> other.decision().successor().equals(version.id()))) {
-                displacement.set(fork, ended.id(), Status.ACCEPTED, "");
+            Set<String> lines = new HashSet<>();
+            for (Version ended : fork.all(other -> other.decision().successor().equals(version.id())).stream()
+                    .sorted(Comparator.comparing(Version::modified).reversed())
+                    .toList()) {
+                // A version that was put back has ended several edits of its line.
+                if (lines.add(ended.decision().line()) || ended.status() != Status.EDITED) {
+                    displacement.set(fork, ended.id(), Status.ACCEPTED, "");
+                }
             }
         }
     }

@@ -30,6 +30,7 @@ record Finding(Doubt.Topic topic, Version other, long rows, Weight weight, Doubt
             case OVERLAP -> Message.of("doubt.overlap").with("file", named(other));
             case REPEATS ->
                 Message.of("doubt.repeats").with("file", named(other)).with("rows", rows);
+            case UNCOMPARED -> Message.of("doubt.uncompared").with("file", named(other));
             case LATE -> Message.of("doubt.late").with("file", named(other)).with("rows", rows);
         };
         return new Finding(topic, other, rows, weight, recommended, text);
@@ -43,5 +44,22 @@ record Finding(Doubt.Topic topic, Version other, long rows, Weight weight, Doubt
                         .with("from", span.first().toLocalDate())
                         .with("to", span.last().toLocalDate()))
                 .orElse(Message.of("doubt.file").with("file", version.name()));
+    }
+
+    /** Whether it is only accepted or refused, since no answer relates the two versions. */
+    boolean isOnlyAccepted() {
+        return topic == Doubt.Topic.FOREIGN || topic == Doubt.Topic.LATE || topic == Doubt.Topic.UNCOMPARED;
+    }
+
+    /** A lasting answer neither ends a file for a few repeated rows, nor doubles the changed items of a snapshot. */
+    boolean allowsUnasked(Doubt.Answer answer) {
+        return answer == Doubt.Answer.REPLACE
+                ? topic != Doubt.Topic.REPEATS || 2 * rows >= other.stored().rows()
+                : answer != Doubt.Answer.UPDATE || !excludesUpdate();
+    }
+
+    /** Whether the two overlap with rows that an update would not recognise. */
+    boolean excludesUpdate() {
+        return topic == Doubt.Topic.OVERLAP && recommended != Doubt.Answer.UPDATE;
     }
 }

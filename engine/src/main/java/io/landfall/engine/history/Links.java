@@ -63,6 +63,16 @@ final class Links {
         return version.with(version.decision().linked(version.decision().line(), links));
     }
 
+    /** Lets an answer hold for more rows. It keeps its rank, so the same version wins. */
+    static Version widen(Version version, Version other, long rows) {
+        List<Decision.Link> links = version.decision().links().stream()
+                .map(link -> link.line().equals(other.decision().line()) && link.answer() != Doubt.Answer.STORE
+                        ? new Decision.Link(link.line(), link.answer(), Math.max(rows, link.rows()), link.rank())
+                        : link)
+                .toList();
+        return version.with(version.decision().linked(version.decision().line(), links));
+    }
+
     /** An edit keeps the answers about its sender's own rows. Those about foreign rows were for one content. */
     static Version inherit(Pending pending, Version edit, Version before) {
         Stream<Decision.Link> kept = before.decision().links().stream()

@@ -52,11 +52,13 @@ final class Overlaps {
         Version later = rules.isLater(version, other) ? version : other;
         Version earlier = rules.isLater(version, other) ? other : version;
         long had = earlier.stored().rows();
-        if (rules.is(SeriesRules.Kind.SNAPSHOTS) || later.facts().span().isEmpty()) {
-            long kept = rules.is(SeriesRules.Kind.SNAPSHOTS)
-                    ? succession.kept(later, earlier)
-                    : later.stored().rows();
-            return Succession.isClearlyFewer(kept, had) ? Optional.of(Answer.UPDATE) : Optional.empty();
+        if (rules.is(SeriesRules.Kind.SNAPSHOTS)) {
+            return otherItems(later, earlier, later.id().equals(version.id()));
+        }
+        if (later.facts().span().isEmpty()) {
+            return Succession.isClearlyFewer(later.stored().rows(), had)
+                    ? Optional.of(Answer.UPDATE)
+                    : Optional.empty();
         }
         Span span = later.facts().span().get();
         Span before = earlier.facts().span().orElseThrow();
@@ -69,6 +71,19 @@ final class Overlaps {
                     : bothCount;
         }
         return asks ? Optional.of(Answer.UPDATE) : Optional.empty();
+    }
+
+    /** Without a key an update ends only equal rows, so an item with other figures would count twice. */
+    private Optional<Answer> otherItems(Version later, Version earlier, boolean asksLater) throws IOException {
+        long kept = succession.kept(later, earlier);
+        if (!Succession.isClearlyFewer(kept, earlier.stored().rows())) {
+            return Optional.empty();
+        }
+        if (!rules.key().isEmpty()
+                || kept == rows.compare(later, earlier, rules.pairs()).theirs().size()) {
+            return Optional.of(Answer.UPDATE);
+        }
+        return Optional.of(asksLater && 2 * kept > earlier.stored().rows() ? Answer.REPLACE : Answer.REFUSE);
     }
 
     /** Without a key, a corrected row of the first day looks like a new row beside one that was cut off. */
@@ -102,6 +117,22 @@ final class Overlaps {
             }
         }
         return found;
+    }
+
+    /** The counting versions that the comparisons so far could not read. */
+    List<Finding> uncompared(Pending pending, Version version) {
+        return rows.unreadable(version).stream()
+                .flatMap(damaged ->
+                        pending
+                                .find(damaged.id())
+                                .filter(now -> now.stored()
+                                        .file()
+                                        .equals(damaged.stored().file()))
+                                .stream())
+                .filter(other ->
+                        pending.counts(other) && !other.id().equals(version.id()) && !Links.accepts(version, other, 0))
+                .map(other -> Finding.of(Topic.UNCOMPARED, other, 0, Weight.AMBER, Answer.STORE))
+                .toList();
     }
 
     /** The rows of a version that have the mark of another sender, or a key by which they end another's rows. */

@@ -8,6 +8,7 @@ import io.landfall.contract.internal.history.Version;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +29,7 @@ final class Pending {
     private final Map<String, Place> places = new LinkedHashMap<>();
     private final Map<String, RowSet> ended = new LinkedHashMap<>();
     private final Map<String, RowSet> lost = new HashMap<>();
+    private final Set<String> linked = new HashSet<>();
 
     /** Ids of versions by path and by hash, and paths by the id of a version. The three kinds of keys can't be equal. */
     private final Map<String, Set<String>> index = new HashMap<>();
@@ -56,6 +58,7 @@ final class Pending {
     void put(Version version) {
         versions.put(version.id(), version);
         enter(version.path(), version.id());
+        version.decision().links().forEach(link -> linked.add(link.line()));
         enter(version.stored().sha256(), version.id());
     }
 
@@ -114,6 +117,10 @@ final class Pending {
 
     RowSet lost(String id) {
         return lost.getOrDefault(id, parent == null ? state.lost(id) : parent.lost(id));
+    }
+
+    boolean mayBeLinked(String line) {
+        return linked.contains(line) || (parent == null ? state.mayBeLinked(line) : parent.mayBeLinked(line));
     }
 
     boolean counts(Version version) {

@@ -50,10 +50,10 @@ final class Repetitions {
                                 || rules.day(version).equals(rules.day(other))));
         List<Shared> byKey =
                 byKey(pending, version, id -> others.apply(id).filter(other -> rules.shareKeys(version, other)));
-        boolean isOneFile = byKey.stream()
-                        .filter(shared -> isMost(shared.mine(), version, pending.get(shared.other())))
-                        .count()
-                == 1;
+        // For 1.1 a file counted even if others had displaced all its rows.
+        boolean isOneFile = !rules.hasSeries()
+                && withMostKeys(pending, version, byKey) == 1
+                && withMostKeys(pending, version, rows.find(version, By.KEY, pending::accepted, PROBED_FILES)) <= 1;
         Map<String, Finding> found = new TreeMap<>();
         for (Shared shared : byKey) {
             Version other = pending.get(shared.other());
@@ -73,6 +73,12 @@ final class Repetitions {
             }
         }
         return List.copyOf(found.values());
+    }
+
+    private static long withMostKeys(Pending pending, Version version, List<Shared> others) {
+        return others.stream()
+                .filter(shared -> isMost(shared.mine(), version, pending.get(shared.other())))
+                .count();
     }
 
     private static boolean isUpdated(Version version, Version other) {

@@ -13,6 +13,7 @@ import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.sender.Senders;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Comparator;
@@ -34,11 +35,22 @@ public final class Rules {
                 .orElse(keys.isEmpty() ? List.of() : keys.get(keys.size() - 1));
         this.zone = TotalRules.of(contract).zone();
         this.order = (hasSeries()
-                        ? Comparator.comparing((Version version) -> version.date(zone))
+                        ? Comparator.comparing(this::asOf)
                                 .thenComparing(Version::modified)
+                                .thenComparingLong(
+                                        version -> version.stored().file().lineBefore())
                                 .thenComparing(version -> version.stored().sha256())
                         : Comparator.comparing((Version version) -> new FileOrder(version.modified(), version.name())))
                 .thenComparing(Version::id);
+    }
+
+    /** What an API or a topic gave last is its latest, even if it is about earlier days. */
+    private Instant asOf(Version version) {
+        return version.facts()
+                .date()
+                .filter(any -> !version.stored().file().wasCollected())
+                .map(date -> date.atZone(zone).toInstant())
+                .orElse(version.modified());
     }
 
     public DatasetContract contract() {
@@ -64,11 +76,6 @@ public final class Rules {
         return contract.series().filter(series -> series.kind() == kind).isPresent();
     }
 
-    /** Whether a file's rows are looked for in other files. */
-    public boolean searches(FileRef file) {
-        return displacesByKey(file) || asksAboutRepeats(file) || guardsKeys();
-    }
-
     boolean hasSeries() {
         return contract.series().isPresent();
     }
@@ -87,6 +94,11 @@ public final class Rules {
         return hasSeries()
                 ? !key.isEmpty() && (is(Kind.OVERLAPPING) || file.wasCollected())
                 : sameKey().isPresent();
+    }
+
+    /** Whether the key of any file may end a row without an answer, here or in a target. */
+    boolean keysMayEndRows() {
+        return hasSeries() ? !key.isEmpty() : sameKey().isPresent() || guardsKeys();
     }
 
     /** Whether a key of one sender can end a row of another. */

@@ -49,6 +49,9 @@ final class Sightings {
                     && pending.ended(version.id()).isEmpty()
                     && rules.skipsCopies();
         }
+        if (isHere && isSnapshotAgain(pending, rules, version)) {
+            return false;
+        }
         boolean isOtherSender = !seen.sender().isEmpty()
                 && !seen.sender().equals(version.sender())
                 && (rules.hasSeries() || !version.sender().isEmpty());
@@ -57,6 +60,18 @@ final class Sightings {
         return isHere
                 || holds(pending, seen.file().fileId(), version)
                 || (!isOtherSender && !isOtherDate && rules.skipsCopies());
+    }
+
+    /** A stock may return to that of an earlier day. If only the time of modification dates it, it has the same bytes. */
+    private static boolean isSnapshotAgain(Pending pending, Rules rules, Version version) {
+        return rules.is(SeriesRules.Kind.SNAPSHOTS)
+                && version.facts().date().isEmpty()
+                && version.stored().corrections().isEmpty()
+                && (version.status() == Status.ACCEPTED || version.status() == Status.EDITED)
+                && pending.place(version.path())
+                        .flatMap(place -> pending.accepted(place.version()))
+                        .filter(head -> rules.day(head).isAfter(rules.day(version)))
+                        .isPresent();
     }
 
     private static boolean holds(Pending pending, String path, Version version) {
@@ -150,6 +165,15 @@ final class Sightings {
         if (head.path().equals(version.path())
                 && (head.status() == Status.WAITING || rules.is(SeriesRules.Kind.OVERLAPPING))) {
             admission.revert(pending, version, head);
+            // Otherwise an export in between would win.
+            for (Version between : pending.at(version.path())) {
+                if (head.status() == Status.ACCEPTED
+                        && pending.accepted(head.id()).isEmpty()
+                        && between.status() == Status.ACCEPTED
+                        && rules.isLater(between, version)) {
+                    admission.revert(pending, version, between);
+                }
+            }
         }
     }
 

@@ -49,8 +49,12 @@ final class Succession {
         }
         Optional<Span> now = version.facts().span();
         Optional<Span> then = before.facts().span();
+        // The hours of two snapshots of one day mean nothing.
+        Optional<Span> earlier = then.filter(any ->
+                !rules.is(SeriesRules.Kind.SNAPSHOTS) || !rules.day(version).equals(rules.day(before)));
         boolean isApart = Rules.areOfTwoSenders(version, before)
-                || now.flatMap(span -> then.filter(old -> !old.overlaps(span))).isPresent();
+                || now.flatMap(span -> earlier.filter(old -> !old.overlaps(span)))
+                        .isPresent();
         long kept = isApart ? 0 : kept(version, before);
         boolean hasSpan = now.flatMap(span ->
                         then.filter(old -> rules.is(SeriesRules.Kind.CUMULATIVE) ? span.covers(old) : span.equals(old)))
@@ -65,7 +69,7 @@ final class Succession {
                     Optional.of(Finding.of(
                             Topic.NAME_REUSED, before, had, rules.weight(), kept > 0 ? Answer.UPDATE : Answer.ADD)));
         }
-        if (now.flatMap(span -> then.filter(
+        if (now.flatMap(span -> earlier.filter(
                         old -> span.first().isAfter(old.first()) && span.last().isAfter(old.last())))
                 .isPresent()) {
             long behind = rows.within(
@@ -96,14 +100,16 @@ final class Succession {
         return TENTH * (before - rows) > before;
     }
 
+    /** The commit needs this effect anyway, so a plain edit is compared only once. It misses rows that moved to another month. */
     long kept(Version version, Version before) throws IOException {
-        long paired = rows.compare(version, before, rules.pairs()).theirs().size();
-        if (!rules.key().isEmpty() || paired == before.stored().rows()) {
-            return paired;
-        }
         Effect effect =
                 rows.effect(List.of(new Selection(before, RowSet.ALL)), List.of(new Selection(version, RowSet.ALL)));
-        return Math.max(paired, before.stored().rows() - effect.removed());
+        long kept = before.stored().rows() - effect.removed();
+        return isClearlyFewer(kept, before.stored().rows())
+                ? Math.max(
+                        kept,
+                        rows.compare(version, before, rules.pairs()).theirs().size())
+                : kept;
     }
 
     /** What holds even if the version waits: it ends the waiting ones that it edits, and those that were renamed leave its path. */
@@ -202,7 +208,9 @@ final class Succession {
     }
 
     private boolean isFurther(Version version, Version before) {
-        if (version.stored().sha256().equals(before.stored().sha256())) {
+        if (version.stored().sha256().equals(before.stored().sha256())
+                && !(rules.is(SeriesRules.Kind.SNAPSHOTS)
+                        && version.facts().date().isEmpty())) {
             return false;
         }
         if (rules.is(SeriesRules.Kind.SNAPSHOTS)) {

@@ -46,6 +46,9 @@ public interface VersionRows {
     /** The pairs between two versions; its sets are empty if there are none. */
     Shared compare(Version version, Version other, By by) throws IOException;
 
+    /** The versions that could not be read when one was compared with them, as they were then. */
+    List<Version> unreadable(Version version);
+
     /** The rows whose time is in a span. */
     RowSet within(Version version, Span span) throws IOException;
 
@@ -57,7 +60,7 @@ public interface VersionRows {
 
     /**
      * What it does when some rows stop counting and others start. Within a sender and month, equal rows cancel, and of the others
-     * those with one key, or without a key those that are mostly alike, are changed. Totals are the plain differences of the sums.
+     * those with one key, or without a key those that differ in figures or a few values, are changed. Totals are the plain differences of the sums.
      * Rows of snapshots are dated by their version, and are pairs only within a day.
      */
     Effect effect(List<Selection> ending, List<Selection> beginning) throws IOException;

@@ -3,6 +3,7 @@ package io.landfall.contract.internal.history;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,6 +22,7 @@ public final class DatasetState {
     private final Map<String, List<String>> byContent = new HashMap<>();
     private final Map<String, List<String>> pathsByVersion = new HashMap<>();
     private final Set<String> doubted = new LinkedHashSet<>();
+    private final Set<String> linked = new HashSet<>();
     private long number;
     private String contract = "";
 
@@ -78,6 +80,7 @@ public final class DatasetState {
             return;
         }
         list(byPath, version.path(), id);
+        version.decision().links().forEach(link -> linked.add(link.line()));
         list(byContent, version.stored().sha256(), id);
         if (version.decision().doubt().isPresent()) {
             doubted.add(id);
@@ -134,6 +137,11 @@ public final class DatasetState {
     /** The versions that wait or are amber with a doubt. */
     public List<Version> doubted() {
         return all(doubted);
+    }
+
+    /** False if no version has an answer about this line. */
+    public boolean mayBeLinked(String line) {
+        return linked.contains(line);
     }
 
     private List<Version> all(Collection<String> ids) {

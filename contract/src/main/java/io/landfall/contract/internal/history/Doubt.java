@@ -38,7 +38,9 @@ public record Doubt(
         /** It repeats rows or keys. */
         REPEATS,
         /** Its differing rows lose against a later version. */
-        LATE
+        LATE,
+        /** It may share rows with a version whose stored rows are damaged. */
+        UNCOMPARED
     }
 
     /** What people can answer. */

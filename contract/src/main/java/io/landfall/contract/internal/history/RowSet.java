@@ -84,6 +84,11 @@ public final class RowSet {
         return bounds.length == 0;
     }
 
+    /** What it takes in memory. */
+    public long bytes() {
+        return (long) Long.BYTES * bounds.length;
+    }
+
     /** How many numbers it has. */
     public long size() {
         long size = 0;

@@ -22,9 +22,6 @@ final class Comparisons {
     /** So many rows at each end of a version are its sample. */
     static final int SAMPLED_ROWS = 10_000;
 
-    /** A row may be a run of its own in each of three sets. */
-    private static final int MAX_BYTES_PER_PAIR = 48;
-
     private final RowShape shape;
     private final StoredBlocks blocks;
     private final HashJoin join;
@@ -58,14 +55,28 @@ final class Comparisons {
         for (int i = 0; i < ordered.size(); i++) {
             Version other = ordered.get(i);
             Shared shared = fresh.get(i);
-            if (blocks.damage(version.stored()).isEmpty() && blocks.damage(other.stored()).isEmpty()) {
+            if (blocks.damage(version.stored()).isEmpty()
+                    && blocks.damage(other.stored()).isEmpty()) {
                 results.put(other.id(), shared);
-                known.put(new Subject(version, other, by), shared, MAX_BYTES_PER_PAIR * shared.mine().size());
+                remember(version, other, by, shared);
             }
         }
         return others.stream()
-                .map(other -> results.getOrDefault(other.id(), new Shared(other.id(), RowSet.NONE, RowSet.NONE, RowSet.NONE, false)))
+                .map(other -> results.getOrDefault(
+                        other.id(), new Shared(other.id(), RowSet.NONE, RowSet.NONE, RowSet.NONE, false)))
                 .toList();
+    }
+
+    private void remember(Version version, Version other, By by, Shared shared) {
+        long bytes =
+                shared.mine().bytes() + shared.theirs().bytes() + shared.equal().bytes();
+        known.put(new Subject(version, other, by), shared, bytes);
+        if (by == By.VALUES) {
+            known.put(
+                    new Subject(other, version, by),
+                    new Shared(version.id(), shared.theirs(), shared.mine(), shared.theirs(), shared.dated()),
+                    bytes);
+        }
     }
 
     private List<Shared> compare(Version version, List<Version> others, By by) throws IOException {
@@ -74,7 +85,8 @@ final class Comparisons {
                 side(version, RowSet.ALL, hashes),
                 others.stream().map(other -> side(other, RowSet.ALL, hashes)).toList(),
                 by == By.VALUES);
-        List<RowSet> theirs = pairs.stream().map(paired -> paired.theirs().rows()).toList();
+        List<RowSet> theirs =
+                pairs.stream().map(paired -> paired.theirs().rows()).toList();
         boolean isAny = theirs.stream().anyMatch(rows -> !rows.isEmpty());
         List<Paired> equal = by == By.KEY && isAny ? equal(version, others, theirs) : pairs;
         // A date that is not compared does not make equal rows a repetition.
@@ -82,8 +94,12 @@ final class Comparisons {
         List<Shared> all = new ArrayList<>();
         for (int i = 0; i < others.size(); i++) {
             RowSet mine = pairs.get(i).mine().rows();
-            all.add(new Shared(others.get(i).id(), mine, theirs.get(i),
-                    by == By.KEY ? equal.get(i).mine().rows() : mine, !mine.intersect(dated).isEmpty()));
+            all.add(new Shared(
+                    others.get(i).id(),
+                    mine,
+                    theirs.get(i),
+                    by == By.KEY ? equal.get(i).mine().rows() : mine,
+                    !mine.intersect(dated).isEmpty()));
         }
         return all;
     }
@@ -92,7 +108,9 @@ final class Comparisons {
         Function<Block, RowHashes> hashes = block -> shape.addValues(block, shape.hashes(block, By.KEY), false);
         return join.pair(
                 side(version, RowSet.ALL, hashes),
-                IntStream.range(0, others.size()).mapToObj(i -> side(others.get(i), theirs.get(i), hashes)).toList(),
+                IntStream.range(0, others.size())
+                        .mapToObj(i -> side(others.get(i), theirs.get(i), hashes))
+                        .toList(),
                 false);
     }
 
@@ -102,7 +120,9 @@ final class Comparisons {
     }
 
     RowSet within(Version version, Bounds span) throws IOException {
-        if (blocks.knownSummary(version.stored()).filter(summary -> !summary.times().overlaps(span)).isPresent()) {
+        if (blocks.knownSummary(version.stored())
+                .filter(summary -> !summary.times().overlaps(span))
+                .isPresent()) {
             return RowSet.NONE;
         }
         Positions rows = new Positions();
@@ -119,10 +139,14 @@ final class Comparisons {
     }
 
     RowSet repeatedKeys(Version version, boolean firstCounts) throws IOException {
-        if (blocks.summary(version.stored()).keys().map(RowSummary.Keys::distinct).orElse(true)) {
+        if (blocks.summary(version.stored())
+                .keys()
+                .map(RowSummary.Keys::distinct)
+                .orElse(true)) {
             return RowSet.NONE;
         }
-        return join.repeated(side(version, RowSet.ALL, block -> shape.hashes(block, By.KEY)), firstCounts).rows();
+        return join.repeated(side(version, RowSet.ALL, block -> shape.hashes(block, By.KEY)), firstCounts)
+                .rows();
     }
 
     /** Those of the others of whose first or last rows a version has any. It reads the version only once. */
@@ -136,18 +160,28 @@ final class Comparisons {
                     long first = seen.getAndAdd(block.size());
                     Block ends = block.where(row -> first + row < SAMPLED_ROWS || first + row >= tail);
                     if (ends.size() > 0) {
-                        consumer.accept(shape.hashes(ends, By.VALUES), LongStream.generate(() -> index).limit(ends.size()).toArray());
+                        consumer.accept(
+                                shape.hashes(ends, By.VALUES),
+                                LongStream.generate(() -> index)
+                                        .limit(ends.size())
+                                        .toArray());
                     }
                 });
             }
         });
-        return join.pair(samples, side(version, RowSet.ALL, block -> shape.hashes(block, By.VALUES)), false)
-                .mine().bits().stream().mapToObj(others::get).toList();
+        return join
+                .pair(samples, side(version, RowSet.ALL, block -> shape.hashes(block, By.VALUES)), false)
+                .mine()
+                .bits()
+                .stream()
+                .mapToObj(others::get)
+                .toList();
     }
 
     private Side side(Version version, RowSet rows, Function<Block, RowHashes> hashes) {
         return new Side(
                 Math.min(rows.size(), version.stored().rows()),
-                consumer -> blocks.each(version.stored(), rows, block -> consumer.accept(hashes.apply(block), block.rowNumbers())));
+                consumer -> blocks.each(
+                        version.stored(), rows, block -> consumer.accept(hashes.apply(block), block.rowNumbers())));
     }
 }

@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import org.apache.hadoop.fs.ChecksumException;
 import org.apache.hadoop.fs.FSDataInputStream;
-import org.apache.hadoop.hdfs.BlockMissingException;
 import org.apache.parquet.io.DelegatingSeekableInputStream;
 import org.apache.parquet.io.InputFile;
 import org.apache.parquet.io.SeekableInputStream;
@@ -46,8 +45,8 @@ final class PartInput implements InputFile {
     private <T> T fetch(Reading<T> call) throws IOException {
         try {
             return call.run();
-        } catch (FileNotFoundException | ChecksumException | BlockMissingException e) {
-            // A lost block must not stop the dataset for good. If all DataNodes are away, the commit fails.
+        } catch (FileNotFoundException | ChecksumException e) {
+            // A missing block is no damage: its DataNodes may return.
             throw e;
         } catch (IOException e) {
             outage = e;

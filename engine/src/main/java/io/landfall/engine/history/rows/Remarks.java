@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -17,19 +16,20 @@ final class Remarks {
     private static final int MAX_NAMED_FILES = 5;
 
     private final StoredBlocks blocks;
-    private final Map<FileRef, Map<String, String>> unreadable = new HashMap<>();
+    private final Map<FileRef, Map<String, Version>> unreadable = new HashMap<>();
     private final Set<FileRef> sampled = new HashSet<>();
 
     Remarks(StoredBlocks blocks) {
         this.blocks = blocks;
     }
 
-    /** Notes those of the others that could not be read. The file of another sender is not named. */
+    /** Notes those of the others that could not be read. */
     void checkRead(Version version, List<Version> others) {
         for (Version other : others) {
-            blocks.damage(other.stored()).ifPresent(reason ->
-                    unreadable.computeIfAbsent(version.stored().file(), any -> new TreeMap<>())
-                            .put(version.sender().equals(other.sender()) ? other.name() : other.id(), reason));
+            blocks.damage(other.stored())
+                    .ifPresent(reason -> unreadable
+                            .computeIfAbsent(version.stored().file(), any -> new TreeMap<>())
+                            .put(other.id(), other));
         }
     }
 
@@ -37,10 +37,21 @@ final class Remarks {
         sampled.add(version.stored().file());
     }
 
+    List<Version> unreadable(Version version) {
+        return List.copyOf(
+                unreadable.getOrDefault(version.stored().file(), Map.of()).values());
+    }
+
+    /** The file of another sender is not named. */
     List<Message> of(Version version) {
         checkRead(version, List.of(version));
         List<Message> notes = new ArrayList<>();
-        Map<String, String> reasons = unreadable.getOrDefault(version.stored().file(), Map.of());
+        Map<String, String> reasons = new TreeMap<>();
+        for (Version other : unreadable(version)) {
+            blocks.damage(other.stored())
+                    .ifPresent(reason ->
+                            reasons.put(version.sender().equals(other.sender()) ? other.name() : other.id(), reason));
+        }
         reasons.forEach((file, reason) -> {
             if (notes.size() < MAX_NAMED_FILES) {
                 notes.add(Message.of("search.unreadable").with("file", file).with("reason", reason));

@@ -32,6 +32,7 @@ final class RowEffects {
     /** What a row takes in memory beside its values, in values. */
     private static final int ROW_OVERHEAD = 12;
 
+    private static final long BYTES_PER_RECORD = 400;
     private static final long MONTH_SEED = RowHashes.mix(-2);
 
     private final RowShape shape;
@@ -61,34 +62,51 @@ final class RowEffects {
             effect = calculate(ending, beginning);
         } while (damaged != damaged(ending) + damaged(beginning));
         if (damaged == 0 && !ending.isEmpty()) {
-            known.put(subject, effect, 2 * Long.BYTES * (size(ending) + size(beginning)));
+            known.put(
+                    subject,
+                    effect,
+                    bytes(ending)
+                            + bytes(beginning)
+                            + BYTES_PER_RECORD * effect.slices().size());
         }
         return effect;
     }
 
     private List<Subject> subjects(List<Selection> selections) {
-        return selections.stream().map(each -> new Subject(each.version().stored().file(), group(each.version()), each.rows())).toList();
+        return selections.stream()
+                .map(each -> new Subject(each.version().stored().file(), group(each.version()), each.rows()))
+                .toList();
     }
 
     private long damaged(List<Selection> selections) {
-        return selections.stream().filter(each -> blocks.damage(each.version().stored()).isPresent()).count();
+        return selections.stream()
+                .filter(each -> blocks.damage(each.version().stored()).isPresent())
+                .count();
     }
 
-    /** There may be fewer rows. */
-    private static long size(List<Selection> selections) {
-        return selections.stream().mapToLong(each -> Math.min(each.rows().size(), each.version().stored().rows())).sum();
+    private static long bytes(List<Selection> selections) {
+        return selections.stream()
+                .mapToLong(each -> BYTES_PER_RECORD + each.rows().bytes())
+                .sum();
     }
 
     private Group group(Version version) {
-        return new Group(version.sender(),
-                shape.rules().is(SeriesRules.Kind.SNAPSHOTS) ? Optional.of(shape.rules().day(version)) : Optional.empty());
+        return new Group(
+                version.sender(),
+                shape.rules().is(SeriesRules.Kind.SNAPSHOTS)
+                        ? Optional.of(shape.rules().day(version))
+                        : Optional.empty());
     }
 
     private Effect calculate(List<Selection> ending, List<Selection> beginning) throws IOException {
         Slices slices = new Slices(shape);
-        Map<Group, List<Selection>> before = ending.stream().collect(Collectors.groupingBy(each -> group(each.version())));
-        Map<Group, List<Selection>> after = beginning.stream().collect(Collectors.groupingBy(each -> group(each.version())));
-        for (Group group : Stream.concat(before.keySet().stream(), after.keySet().stream()).distinct().toList()) {
+        Map<Group, List<Selection>> before =
+                ending.stream().collect(Collectors.groupingBy(each -> group(each.version())));
+        Map<Group, List<Selection>> after =
+                beginning.stream().collect(Collectors.groupingBy(each -> group(each.version())));
+        for (Group group : Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .distinct()
+                .toList()) {
             Rows old = new Rows(group, before.getOrDefault(group, List.of()), false);
             Rows now = new Rows(group, after.getOrDefault(group, List.of()), true);
             boolean mayPair = before.containsKey(group) && after.containsKey(group);
@@ -111,14 +129,36 @@ final class RowEffects {
         if (old.open.isEmpty() || now.open.isEmpty()) {
             return;
         }
-        if (!shape.rules().key().isEmpty()) {
-            Function<Block, RowHashes> keys = block -> shape.hashes(block, By.KEY);
-            now.open.and(join.pair(old.side(keys), now.side(keys), true).theirs().bits());
-            now.months().forEach(month -> slices.pair(now.group, Micros.month(month.times().last()), month.rows()));
-        } else if (((long) old.open.cardinality() + now.open.cardinality()) * (shape.compared().size() + ROW_OVERHEAD) <= MAX_ALIKE_VALUES) {
+        boolean hasKey = !shape.rules().key().isEmpty();
+        if (hasKey || shape.labelsIdentify()) {
+            Function<Block, RowHashes> identity = block -> hasKey ? shape.hashes(block, By.KEY) : shape.labels(block);
+            Paired changed = join.pair(old.side(identity), now.side(identity), true);
+            BitSet unequal = (BitSet) now.open.clone();
+            now.open.and(changed.theirs().bits());
+            now.months()
+                    .forEach(month ->
+                            slices.pair(now.group, Micros.month(month.times().last()), month.rows()));
+            now.open.xor(unequal);
+            old.open.andNot(changed.mine().bits());
+        }
+        // The items of a snapshot are mostly alike in any case.
+        if (!hasKey && now.group.day().isEmpty() && !old.open.isEmpty() && !now.open.isEmpty()) {
+            pairAlike(slices, old, now);
+        }
+    }
+
+    private void pairAlike(Slices slices, Rows old, Rows now) throws IOException {
+        if (((long) old.open.cardinality() + now.open.cardinality())
+                        * (shape.compared().size() + ROW_OVERHEAD)
+                <= MAX_ALIKE_VALUES) {
             Map<Integer, List<int[]>> before = old.values();
-            now.values().forEach((month, after) -> slices.pair(now.group, month,
-                    Arrays.stream(AlikeRows.partners(before.getOrDefault(month, List.of()), after)).filter(row -> row >= 0).count()));
+            now.values()
+                    .forEach((month, after) -> slices.pair(
+                            now.group,
+                            month,
+                            Arrays.stream(AlikeRows.partners(before.getOrDefault(month, List.of()), after))
+                                    .filter(row -> row >= 0)
+                                    .count()));
         }
     }
 
@@ -135,7 +175,8 @@ final class RowEffects {
             this.selections = new ArrayList<>(selections);
             this.begins = begins;
             // Names follow the order of the rows in shared parts.
-            this.selections.sort(Comparator.comparing((Selection each) -> each.version().stored().unit())
+            this.selections.sort(Comparator.comparing(
+                            (Selection each) -> each.version().stored().unit())
                     .thenComparing(each -> each.version().stored().file().name()));
         }
 
@@ -160,7 +201,8 @@ final class RowEffects {
             if (blocks.damage(version.stored()).isPresent()) {
                 return List.of(new RowSummary.Month(
                         version.facts().span().map(Bounds::of).orElse(new Bounds(Micros.NONE, Micros.NONE)),
-                        selection.rows().sizeAmong(version.stored().rows()), List.of()));
+                        selection.rows().sizeAmong(version.stored().rows()),
+                        List.of()));
             }
             if (selection.rows().equals(RowSet.ALL)) {
                 return blocks.summary(version.stored()).months();
@@ -173,13 +215,19 @@ final class RowEffects {
         private void each(BiConsumer<Block, long[]> consumer) throws IOException {
             AtomicInteger seen = new AtomicInteger();
             for (int i = 0; i < selections.size() && seen.get() < open.length(); i++) {
-                blocks.each(selections.get(i).version().stored(), selections.get(i).rows(), block -> {
-                    int first = seen.getAndAdd(block.size());
-                    int[] rows = open.get(first, first + block.size()).stream().toArray();
-                    if (rows.length > 0) {
-                        consumer.accept(block.select(rows), Arrays.stream(rows).mapToLong(row -> (long) first + row).toArray());
-                    }
-                });
+                blocks.each(
+                        selections.get(i).version().stored(), selections.get(i).rows(), block -> {
+                            int first = seen.getAndAdd(block.size());
+                            int[] rows = open.get(first, first + block.size()).stream()
+                                    .toArray();
+                            if (rows.length > 0) {
+                                consumer.accept(
+                                        block.select(rows),
+                                        Arrays.stream(rows)
+                                                .mapToLong(row -> (long) first + row)
+                                                .toArray());
+                            }
+                        });
             }
         }
 
@@ -188,14 +236,16 @@ final class RowEffects {
         }
 
         HashJoin.Side side(Function<Block, RowHashes> hash) {
-            return new HashJoin.Side(open.cardinality(), consumer -> each((block, positions) -> {
-                RowHashes hashes = hash.apply(block);
-                int[] months = monthOfEach(block);
-                for (int row = 0; row < months.length; row++) {
-                    hashes.add(row, MONTH_SEED, months[row]);
-                }
-                consumer.accept(hashes, positions);
-            }));
+            return new HashJoin.Side(
+                    open.cardinality(),
+                    consumer -> each((block, positions) -> {
+                        RowHashes hashes = hash.apply(block);
+                        int[] months = monthOfEach(block);
+                        for (int row = 0; row < months.length; row++) {
+                            hashes.add(row, MONTH_SEED, months[row]);
+                        }
+                        consumer.accept(hashes, positions);
+                    }));
         }
 
         List<RowSummary.Month> months() throws IOException {
@@ -207,10 +257,15 @@ final class RowEffects {
         Map<Integer, List<int[]>> values() throws IOException {
             Map<Integer, List<int[]>> byMonth = new HashMap<>();
             each((block, positions) -> {
-                List<long[]> columns = shape.compared().stream().map(name -> shape.likeness(block, name)).toList();
+                List<long[]> columns = shape.compared().stream()
+                        .map(name -> shape.likeness(block, name))
+                        .toList();
                 int[] months = monthOfEach(block);
-                IntStream.range(0, months.length).forEach(row -> byMonth.computeIfAbsent(months[row], any -> new ArrayList<>())
-                        .add(columns.stream().mapToInt(hashes -> (int) hashes[row]).toArray()));
+                IntStream.range(0, months.length)
+                        .forEach(row -> byMonth.computeIfAbsent(months[row], any -> new ArrayList<>())
+                                .add(columns.stream()
+                                        .mapToInt(hashes -> (int) hashes[row])
+                                        .toArray()));
             });
             return byMonth;
         }

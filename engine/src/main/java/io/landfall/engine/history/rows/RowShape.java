@@ -3,6 +3,7 @@ package io.landfall.engine.history.rows;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.total.Measure;
@@ -32,6 +33,7 @@ public final class RowShape {
     private final List<String> names;
     private final List<String> compared;
     private final List<Measure> sums;
+    private final List<String> labels;
     private final Optional<String> time;
 
     public RowShape(Rules rules) {
@@ -40,16 +42,50 @@ public final class RowShape {
         TotalRules totals = TotalRules.of(contract);
         for (Column column : contract.columns()) {
             ZoneId zone = CellType.of(column.type()).hasDate() ? totals.zoneOf(column.name()) : ZoneOffset.UTC;
-            declared.put(column.name(), new Retyping(column.type(), zone, rules.key().contains(column.name())));
+            declared.put(
+                    column.name(), new Retyping(column.type(), zone, rules.key().contains(column.name())));
         }
         Set<String> added = new HashSet<>(contract.reading().fromSheet());
         added.addAll(contract.senders().columns());
         contract.series().flatMap(SeriesRules::dateColumn).ifPresent(added::add);
         rules.key().forEach(added::remove);
         this.names = List.copyOf(declared.keySet());
-        this.compared = Stream.concat(names.stream(), rules.key().stream()).distinct().filter(name -> !added.contains(name)).toList();
-        this.sums = totals.measures().stream().filter(measure -> measure.summary() == Measure.Summary.SUM).toList();
+        this.compared = Stream.concat(names.stream(), rules.key().stream())
+                .distinct()
+                .filter(name -> !added.contains(name))
+                .toList();
+        this.sums = totals.measures().stream()
+                .filter(measure -> measure.summary() == Measure.Summary.SUM)
+                .toList();
         this.time = totals.time();
+        List<String> figures = figures(totals);
+        this.labels = compared.stream()
+                .filter(name -> !figures.contains(name)
+                        && !(totals.isSnapshots() && totals.time().equals(Optional.of(name))))
+                .toList();
+    }
+
+    /** An integer may be a code, unless it has a total or ends the row. */
+    private static List<String> figures(TotalRules totals) {
+        List<Column> columns = totals.contract().columns();
+        return OverviewColumns.numbers(columns).stream()
+                .filter(column -> !(column.type() instanceof ColumnType.Int64)
+                        || totals.measure(column.name()).summary() != Measure.Summary.NONE
+                        || (columns.size() > 1 && column.equals(columns.get(columns.size() - 1))))
+                .map(Column::name)
+                .toList();
+    }
+
+    /** Whether rows with equal {@link #labels} are one row with other figures. Without a time, they may be those of another month. */
+    boolean labelsIdentify() {
+        return rules.is(SeriesRules.Kind.SNAPSHOTS) || pairsShareTime(By.VALUES);
+    }
+
+    /** What a row is about: its values without the figures, and without the time of a snapshot. */
+    RowHashes labels(Block block) {
+        return contract.sql().isPresent() && !block.names().containsAll(labels)
+                ? hashes(block, By.VALUES)
+                : hashes(block, labels);
     }
 
     Rules rules() {
@@ -81,15 +117,21 @@ public final class RowShape {
     boolean mayPair(Version one, Version other, By by) {
         return by == By.VALUES
                 || (!rules.key().isEmpty()
-                        && (!isKeyPerYear() || time.isPresent() || rules.day(one).getYear() == rules.day(other).getYear()));
+                        && (!isKeyPerYear()
+                                || time.isPresent()
+                                || rules.day(one).getYear() == rules.day(other).getYear()));
     }
 
     private boolean isKeyPerYear() {
-        return contract.series().filter(series -> series.keyScope() == SeriesRules.KeyScope.YEAR).isPresent();
+        return contract.series()
+                .filter(series -> series.keyScope() == SeriesRules.KeyScope.YEAR)
+                .isPresent();
     }
 
     Block block(TypedBatch batch) {
-        return new Block(batch.selected(), declared.keySet(),
+        return new Block(
+                batch.selected(),
+                declared.keySet(),
                 name -> Cells.of(type(name), batch.column(names.indexOf(name)), batch.selection(), batch.selected()));
     }
 
@@ -124,12 +166,12 @@ public final class RowShape {
     }
 
     /** A hash of each value. Columns that SQL leaves out must not make all rows alike, so the whole row stands for them. */
-long[] likeness(Block block, String column) {
-boolean isLeftOut = contract.sql().isPresent() && !block.names().contains(column);
-return (isLeftOut ? hashes(block, By.VALUES) : hashes(block, List.of(column))).high;
-}
+    long[] likeness(Block block, String column) {
+        boolean isLeftOut = contract.sql().isPresent() && !block.names().contains(column);
+        return (isLeftOut ? hashes(block, By.VALUES) : hashes(block, List.of(column))).high;
+    }
 
-private RowHashes addKey(Block block, RowHashes hashes) {
+    private RowHashes addKey(Block block, RowHashes hashes) {
         rules.key().forEach(name -> hashes.add(name, cells(block, name), true));
         if (isKeyPerYear()) {
             long[] times = times(block);
@@ -173,7 +215,9 @@ private RowHashes addKey(Block block, RowHashes hashes) {
 
     private static long number(Cells cells, int row) {
         if (!cells.isText(row)) {
-            return cells.type.kind() == CellType.Kind.DOUBLE ? (long) Double.longBitsToDouble(cells.numbers[row]) : cells.numbers[row];
+            return cells.type.kind() == CellType.Kind.DOUBLE
+                    ? (long) Double.longBitsToDouble(cells.numbers[row])
+                    : cells.numbers[row];
         }
         long digits = 0;
         for (byte next : cells.bytes(row)) {

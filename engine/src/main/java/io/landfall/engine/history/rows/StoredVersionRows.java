@@ -83,7 +83,9 @@ public final class StoredVersionRows implements VersionRows {
 
     /** Empty if no row has a date. */
     public Optional<Span> span(Version.Stored stored) throws IOException {
-        return contract.overview().time().isEmpty() ? Optional.empty() : blocks.summary(stored).times().span();
+        return contract.overview().time().isEmpty()
+                ? Optional.empty()
+                : blocks.summary(stored).times().span();
     }
 
     /** Empty if the columns of {@code landfall.delivery} have no values. */
@@ -99,7 +101,8 @@ public final class StoredVersionRows implements VersionRows {
     }
 
     @Override
-    public List<Shared> find(Version version, By by, Function<String, Optional<Version>> among, int limit) throws IOException {
+    public List<Shared> find(Version version, By by, Function<String, Optional<Version>> among, int limit)
+            throws IOException {
         search.add(version);
         return search.find(version, by, among, limit);
     }
@@ -111,6 +114,11 @@ public final class StoredVersionRows implements VersionRows {
         Shared shared = comparisons.of(version, List.of(other), by).get(0);
         remarks.checkRead(version, List.of(other));
         return shared;
+    }
+
+    @Override
+    public List<Version> unreadable(Version version) {
+        return remarks.unreadable(version);
     }
 
     @Override
@@ -126,19 +134,31 @@ public final class StoredVersionRows implements VersionRows {
     @Override
     public Map<String, Long> marks(Version version) throws IOException {
         Senders senders = contract.senders();
-        List<String> columns = senders.all().stream().flatMap(sender -> sender.mark().stream()).map(Sender.Mark::column).distinct().toList();
+        List<String> columns = senders.all().stream()
+                .flatMap(sender -> sender.mark().stream())
+                .map(Sender.Mark::column)
+                .distinct()
+                .toList();
         Function<List<Optional<String>>, Optional<String>> ofRow = senders.byMarks(columns);
         Map<String, Long> rows = new TreeMap<>();
-        texts(version, RowSet.ALL, columns, row -> ofRow
-                .apply(row.stream().map(text -> Optional.of(text).filter(any -> !text.isEmpty())).toList())
-                .ifPresent(name -> rows.merge(senders.idOf(name), 1L, Long::sum)));
+        texts(
+                version,
+                RowSet.ALL,
+                columns,
+                row -> ofRow.apply(row.stream()
+                                .map(text -> Optional.of(text).filter(any -> !text.isEmpty()))
+                                .toList())
+                        .ifPresent(name -> rows.merge(senders.idOf(name), 1L, Long::sum)));
         return rows;
     }
 
     @Override
     public Effect effect(List<Selection> ending, List<Selection> beginning) throws IOException {
         Effect effect = effects.of(ending, beginning);
-        List<Version> damaged = ending.stream().map(Selection::version).filter(old -> blocks.damage(old.stored()).isPresent()).toList();
+        List<Version> damaged = ending.stream()
+                .map(Selection::version)
+                .filter(old -> blocks.damage(old.stored()).isPresent())
+                .toList();
         beginning.forEach(selection -> remarks.checkRead(selection.version(), damaged));
         return effect;
     }
@@ -154,17 +174,25 @@ public final class StoredVersionRows implements VersionRows {
         List<List<String>> after = new ArrayList<>();
         texts(earlier, RowSet.ALL.minus(equal.theirs()), columns, before::add);
         texts(version, RowSet.ALL.minus(equal.mine()), columns, after::add);
-        if (blocks.damage(version.stored()).isPresent() || blocks.damage(earlier.stored()).isPresent()) {
+        if (blocks.damage(version.stored()).isPresent()
+                || blocks.damage(earlier.stored()).isPresent()) {
             return Preview.NONE;
         }
-        return Preview.of(columns.stream().map(contract::titleOf).toList(),
-                shape.rules().key().stream().map(columns::indexOf).toList(), before, after);
+        return Preview.of(
+                columns.stream().map(contract::titleOf).toList(),
+                shape.rules().key().stream().map(columns::indexOf).toList(),
+                before,
+                after);
     }
 
-    private void texts(Version version, RowSet rows, List<String> columns, Consumer<List<String>> consumer) throws IOException {
+    private void texts(Version version, RowSet rows, List<String> columns, Consumer<List<String>> consumer)
+            throws IOException {
         blocks.each(version.stored(), rows, block -> {
-            List<Cells> cells = columns.stream().map(name -> shape.cells(block, name)).toList();
-            IntStream.range(0, block.size()).forEach(row -> consumer.accept(cells.stream().map(column -> column.text(row)).toList()));
+            List<Cells> cells =
+                    columns.stream().map(name -> shape.cells(block, name)).toList();
+            IntStream.range(0, block.size())
+                    .forEach(row -> consumer.accept(
+                            cells.stream().map(column -> column.text(row)).toList()));
         });
     }
 }

@@ -1,0 +1,56 @@
+package io.landfall.engine.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.internal.history.Doubt.Answer;
+import io.landfall.contract.internal.history.FileStatus;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Cases of contracts without a series that the random histories don't reach. */
+class OlderContractCasesTest {
+    @Test
+    void asksNoMoreOnceTwoFilesHaveTheSameKeys(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "id,amount", "reading: ask", "publish: {sameKey: last}");
+        data.put("a.csv", "1,1", "2,1");
+        data.answer(data.put("b.csv", "1,2", "2,2"), Answer.ADD);
+        assertThat(data.status(data.put("c.csv", "1,3", "2,3"))).isEqualTo(FileStatus.COUNTS);
+        assertThat(data.counting()).containsExactly("1,3", "2,3");
+    }
+
+    @Test
+    void changesNoRowByAConfirmation(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "id,amount", "reading: ask");
+        data.put("a.csv", "1,1", "2,1", "3,1");
+        data.answer(data.put("b.csv", "3,2", "4,2", "5,2", "6,2"), Answer.UPDATE);
+        String edit = data.put("a.csv", "1,1", "2,1", "3,1", "4,1");
+        assertThat(data.status(edit)).isEqualTo(FileStatus.AMBER);
+        data.commit(new Step.Confirm(edit));
+        data.reprocess(edit, "");
+        assertThat(data.state.doubted()).isEmpty();
+        assertThat(data.counting()).containsExactly("1,1", "2,1", "3,2", "4,2", "5,2", "6,2");
+    }
+
+    @Test
+    void doubtsAMonthThatAnOutdatedDeliveryOverwrites(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask", "delivery: [day]");
+        data.put("march.csv", "2026-03-01,1");
+        String april = data.put("april.csv", "2026-04-01,3");
+        data.clock = data.clock.minusSeconds(90);
+        data.put("march.csv", "2026-04-01,2");
+        data.answer(april, data.advice(april));
+        assertThat(data.counting()).containsExactly("2026-03-01,1", "2026-04-01,3");
+    }
+
+    @Test
+    void bringsBackOneEditWhenACopyThatWasPutBackIsLeftOut(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "id,amount", "reading: ask");
+        data.put("a.csv", "1,1");
+        data.put("a.csv", "1,2");
+        data.put("a.csv", "1,1");
+        data.put("a.csv", "1,3", "2,3");
+        data.answer(data.put("a.csv", "1,1"), Answer.REFUSE);
+        assertThat(data.counting()).containsExactly("1,3", "2,3");
+    }
+}

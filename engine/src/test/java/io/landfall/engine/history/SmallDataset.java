@@ -1,0 +1,149 @@
+package io.landfall.engine.history;
+
+import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.date.FileDates;
+import io.landfall.engine.history.rows.StoredTables;
+import io.landfall.engine.history.rows.StoredVersionRows;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A dataset of a few hand-written files. Each change is decided as after a restart, and each file is a minute later. */
+final class SmallDataset {
+    final DatasetState state = new DatasetState();
+    final Map<Doubt.Topic, Doubt.Answer> lasting = new HashMap<>();
+    Instant clock = Instant.parse("2026-06-01T00:00:00Z");
+    private final Path root;
+    private final StoredTables tables;
+    private final Rules rules;
+    private final String header;
+    private final Map<String, Path> parts = new HashMap<>();
+    private final Map<FileRef, List<String>> lines = new HashMap<>();
+
+    /** The names of the columns give their types, and {@code id} is the key. Properties are such as {@code series: additions}. */
+    SmallDataset(Path root, String header, String... properties) throws IOException {
+        this.root = root;
+        this.tables = new StoredTables(root);
+        this.header = header;
+        String yaml = """
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: sales
+                version: 1.0.0
+                status: active
+                schema: [{name: rows, properties: [%s]}]
+                customProperties: [%s]
+                """.formatted(
+                        Stream.of(header.split(",", -1))
+                                .map(name -> "{name: " + name + ", logicalType: " + type(name) + "}")
+                                .collect(Collectors.joining(", ")),
+                        Stream.of(properties)
+                                .map(each -> "{property: landfall." + each.replaceFirst(":", ", value:") + "}")
+                                .collect(Collectors.joining(", ")));
+        this.rules = new Rules(ContractReader.read("sales.odcs.yaml", yaml.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static String type(String column) {
+        return switch (column) {
+            case "id" -> "integer, required: true, primaryKey: true";
+            case "day" -> "date";
+            case "time" ->
+                "timestamp, logicalTypeOptions: {format: 'yyyy-MM-dd HH:mm', defaultTimezone: Europe/Berlin}";
+            case "amount", "price" -> "number";
+            default -> "string";
+        };
+    }
+
+    /** Returns the id of the version that the path then holds. */
+    String put(String name, String... rows) throws Exception {
+        Version version = store(name, "", List.of(rows));
+        commit(new Step.Arrive(version, lasting));
+        return state.place(version.path()).orElseThrow().version();
+    }
+
+    void reprocess(String id, String sender) throws Exception {
+        Version version = state.version(id).orElseThrow();
+        commit(new Step.Reread(id, store(version.name(), sender, lines(version))));
+    }
+
+    private Version store(String name, String sender, List<String> rows) throws IOException {
+        clock = clock.plusSeconds(60);
+        FileRef file = new FileRef("sales", FileRef.idOf("sales", name), lines.size() + 1, name);
+        LedgerEntry entry = tables.store(rules.contract(), file, header + "\n" + String.join("\n", rows))
+                .version(1, clock)
+                .time(LedgerEntry.SEALED, clock)
+                .build();
+        tables.seal(List.of(entry));
+        lines.put(file, rows);
+        parts.put(file.key(), root.resolve(entry.parts(Part.Kind.CURATED).get(0).path()));
+        StoredVersionRows stored = new StoredVersionRows(tables.hdfs(), rules);
+        Optional<Span> span = stored.span(Version.Stored.of(entry));
+        return Version.of(
+                entry,
+                new Version.Facts(
+                        sender,
+                        span,
+                        FileDates.of(rules.contract(), entry, span),
+                        stored.delivery(Version.Stored.of(entry))));
+    }
+
+    void damage(String id) throws IOException {
+        Files.writeString(Objects.requireNonNull(parts.get(id)), "damaged");
+    }
+
+    void commit(Step step) throws Exception {
+        StoredVersionRows rows = new StoredVersionRows(tables.hdfs(), rules);
+        rows.know(state.versions());
+        state.apply(new Decide(rules, rows)
+                .change(state, new Change.Cause(Change.Kind.ARRIVAL, "", clock, "", Message.NONE, 0), List.of(step)));
+    }
+
+    void answer(String id, Doubt.Answer answer) throws Exception {
+        commit(new Step.Reply(id, doubt(id).question().id(), answer));
+    }
+
+    Doubt doubt(String id) {
+        return state.version(id).orElseThrow().decision().doubt().orElseThrow();
+    }
+
+    Doubt.Answer advice(String id) {
+        return doubt(id).options().get(0).answer();
+    }
+
+    FileStatus status(String id) {
+        return state.status(state.version(id).orElseThrow());
+    }
+
+    private List<String> lines(Version version) {
+        return Objects.requireNonNull(lines.get(version.stored().file()));
+    }
+
+    List<String> counting() {
+        return state.counting().stream()
+                .flatMap(version -> IntStream.range(0, lines(version).size())
+                        .filter(row -> !state.ended(version.id()).contains(row + 1L))
+                        .mapToObj(lines(version)::get))
+                .sorted()
+                .toList();
+    }
+}
