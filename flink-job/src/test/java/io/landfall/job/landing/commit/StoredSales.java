@@ -89,7 +89,8 @@ final class StoredSales {
         }
         List<LedgerEntry> entries =
                 tables.store(contract, new UnitRef(DATASET, "u%016x".formatted(number)), lines).stream()
-                        .map(LedgerEntry.Builder::build)
+                        .map(entry ->
+                                entry.time(LedgerEntry.SEALED, Instant.now()).build())
                         .toList();
         upload(entries.get(0));
         return closed(entries);
