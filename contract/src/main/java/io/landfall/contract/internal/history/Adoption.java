@@ -3,6 +3,7 @@ package io.landfall.contract.internal.history;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.ledger.Successor;
 import io.landfall.contract.message.Message;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,11 +39,28 @@ public final class Adoption {
         for (LedgerEntry entry : ordered) {
             changes.add(apply(state, entry, versions(state, entry, kept, facts)));
         }
+        // An entry names its successor by a generation, which may have read an earlier version again.
+        for (LedgerEntry entry : ordered) {
+            entry.replacedBy().ifPresent(next -> changes.add(apply(state, entry, succeededBy(state, entry, next))));
+        }
         // What a duplicate repeats may have a higher generation than the duplicate.
         ordered.stream()
                 .filter(entry -> entry.status() == LedgerEntry.Status.DUPLICATE)
                 .forEach(entry -> changes.add(apply(state, entry, List.of())));
         return changes;
+    }
+
+    private static List<Version> succeededBy(DatasetState state, LedgerEntry entry, Successor next) {
+        String id = state.version(next.file().key())
+                .or(() -> state.versionsAt(next.file().fileId()).stream()
+                        .filter(version -> version.stored().sha256().equals(next.sha256()))
+                        .findFirst())
+                .map(Version::id)
+                .orElse(next.file().key());
+        return state.versionsAt(entry.file().fileId()).stream()
+                .filter(old -> old.decision().successor().equals(next.file().key()))
+                .map(old -> old.with(old.decision().to(old.status(), id)))
+                .toList();
     }
 
     private static Change apply(DatasetState state, LedgerEntry entry, List<Version> versions) {
