@@ -42,6 +42,7 @@ public record Claim(
      * @param version the id of the version that gets the new rows; empty if there is none, or if it is not known
      * @param path the file id of that generation, if the file had another name then
      * @param by who gave the command; empty for Landfall itself
+     * @param wasActive whether the version was accepted or waited then, so that the command does not mean to bring it back
      */
     public record Reprocess(
             String command,
@@ -60,7 +61,9 @@ public record Claim(
             String path,
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            String by) {
+            String by,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean wasActive) {
 
         /** Copies the map. */
         public Reprocess {
@@ -74,7 +77,7 @@ public record Claim(
                 Optional<KeptCompanion> corrections,
                 Map<String, String> answers,
                 boolean keepsLayout) {
-            this(command, generation, corrections, answers, keepsLayout, "", "", "");
+            this(command, generation, corrections, answers, keepsLayout, "", "", "", false);
         }
 
         /** The generation whose raw copy the claimed one reads. */

@@ -1,5 +1,6 @@
 package io.landfall.job.landing.claim;
 
+import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
@@ -154,7 +155,7 @@ public final class ReprocessFile {
                     new FileRef(last.dataset(), last.fileId(), last.generation() + 1, last.name()),
                     source,
                     terms.apply(source),
-                    version.id(),
+                    Optional.of(version),
                     commandId);
             if (take(next)) {
                 return next;
@@ -164,7 +165,7 @@ public final class ReprocessFile {
             check.require();
             return source;
         };
-        return reserve(source.file().dataset(), version.path(), version.id(), commandId, checked, terms);
+        return reserve(source.file().dataset(), version.path(), Optional.of(version), commandId, checked, terms);
     }
 
     /** Claims the generation after the newest one of a file, whatever became of that; see {@link #claim}. */
@@ -203,13 +204,17 @@ public final class ReprocessFile {
         Optional<Claim> before = commands.read(commandId, fileId, Claim.class);
         return before.isPresent()
                 ? before.get()
-                : commands.keep(commandId, fileId, reserve(dataset, fileId, "", commandId, source, terms), Claim.class);
+                : commands.keep(
+                        commandId,
+                        fileId,
+                        reserve(dataset, fileId, Optional.empty(), commandId, source, terms),
+                        Claim.class);
     }
 
     private Claim reserve(
             String dataset,
             String fileId,
-            String version,
+            Optional<Version> version,
             String commandId,
             Source choice,
             Function<LedgerEntry, Terms> terms)
@@ -228,7 +233,10 @@ public final class ReprocessFile {
             String name = newest.get().file().name();
             List<Claim> own = ownClaims(newest.get().file(), known.open(), commandId);
             for (Claim claim : own) {
-                if (claim.reprocess().orElseThrow().version().equals(version)) {
+                if (claim.reprocess()
+                        .orElseThrow()
+                        .version()
+                        .equals(version.map(Version::id).orElse(""))) {
                     return claim;
                 }
             }
@@ -270,7 +278,8 @@ public final class ReprocessFile {
         return own;
     }
 
-    private static Claim claim(FileRef file, LedgerEntry source, Terms terms, String version, String commandId) {
+    private static Claim claim(
+            FileRef file, LedgerEntry source, Terms terms, Optional<Version> version, String commandId) {
         // The id of this question has the path in it, which a rename changes.
         Map<String, String> answers = new TreeMap<>(terms.answers());
         Optional.ofNullable(answers.remove(Unusual.questionId(source.file())))
@@ -282,9 +291,12 @@ public final class ReprocessFile {
                 terms.corrections(),
                 answers,
                 terms.keepsLayout(),
-                version,
+                version.map(Version::id).orElse(""),
                 path.equals(file.fileId()) ? "" : path,
-                terms.by());
+                terms.by(),
+                version.map(Version::status)
+                        .filter(status -> status == Decision.Status.ACCEPTED || status == Decision.Status.WAITING)
+                        .isPresent());
         ClaimedFile claimed = new ClaimedFile(
                 file,
                 source.bytes(),

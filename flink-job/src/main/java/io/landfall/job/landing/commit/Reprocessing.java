@@ -111,9 +111,9 @@ public record Reprocessing(Claim.Reprocess order, LedgerEntry source) {
         return version.stored().file().key().equals(source.file().key());
     }
 
-    /** Whether it was to follow a version that has other rows by now. */
+    /** Whether its version has expired meanwhile, or it was to follow a version that has other rows by now. */
     boolean isOutdated(Optional<Version> version) {
-        return follows() && version.filter(this::isSource).isEmpty();
+        return follows() ? version.filter(this::isSource).isEmpty() : order.wasActive() && version.isEmpty();
     }
 
     List<Step> steps(DatasetState state, Version known, Version fresh) {
@@ -130,7 +130,7 @@ public record Reprocessing(Claim.Reprocess order, LedgerEntry source) {
                 && StateAfter.isAccepted(known)) {
             steps.add(new Step.Confirm(known.id()));
         }
-        if (follows() || answers.keySet().stream().anyMatch(Reprocessing::isAboutOthers)) {
+        if (follows() || order.wasActive() || answers.keySet().stream().anyMatch(Reprocessing::isAboutOthers)) {
             return steps;
         }
         boolean isKept =
