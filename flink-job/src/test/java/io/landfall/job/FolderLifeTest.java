@@ -85,6 +85,20 @@ class FolderLifeTest {
         }
     }
 
+    @Test
+    void theWithdrawalOfARenamedFileReachesBackToItsFirstArrival() throws Exception {
+        SalesFolder sales = sales(true);
+        LedgerEntry first = sales.send("draft.csv", MARCH);
+        sales.rename("draft.csv", "march.csv");
+        RunningJob.await("the rename", () -> sales.status("march.csv") == FileStatus.COUNTS);
+        sales.awaitIdle();
+        sales.command("withdraw", "march.csv", Map.of("reason", "private"));
+
+        sales.hasSettledAt(0);
+        assertThat(sales.newest("march.csv").orElseThrow().timings())
+                .containsEntry(LedgerEntry.ARRIVED, first.timings().get(LedgerEntry.ARRIVED));
+    }
+
     @WithAndWithoutSeries
     void oneFileCorrectsTwoMonths(boolean series) throws Exception {
         SalesFolder sales = sales(series);

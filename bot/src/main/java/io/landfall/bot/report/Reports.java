@@ -5,12 +5,12 @@ import io.landfall.bot.dataset.Histories;
 import io.landfall.bot.event.EventReaction;
 import io.landfall.bot.person.Person;
 import io.landfall.bot.report.figure.Figures;
-import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Document;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.history.Endings;
 import io.landfall.contract.internal.total.Outdating;
 import io.landfall.contract.internal.total.ReportBasis;
 import io.landfall.contract.json.Json;
@@ -50,8 +50,7 @@ public final class Reports implements EventReaction {
     public void react(Transaction transaction, StageEvent event) {
         if (event.data() instanceof ReportReady ready) {
             keep(transaction, new Stored(ready, event.time()));
-        } else if (event.data() instanceof EventData.FileWithdrawn withdrawn
-                && Replacing.successor(withdrawn.coded()).isEmpty()) {
+        } else if (event.data() instanceof EventData.FileWithdrawn withdrawn && Endings.isWithdrawal(withdrawn)) {
             transaction.update(
                     "update report set withdrawal_at = least(withdrawal_at, ?) where dataset = ? and file_id = '' and made_at between ? and ?",
                     event.time(),

@@ -1,7 +1,6 @@
 package io.landfall.report.service;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
@@ -12,6 +11,7 @@ import io.landfall.contract.event.EventData.FileWithdrawn;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.ReportField;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.history.Endings;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
@@ -56,9 +56,8 @@ sealed interface ReportTrigger {
                     : new OnSeal(new ReportScope.FileReport(sealed.file()));
         }
         if (event.data() instanceof FileWithdrawn withdrawn) {
-            // Reports with the rows of a replaced file stay: they may be signed, and are revised like those of a
-            // corrected file.
-            return Replacing.successor(withdrawn.coded()).isPresent() ? new Nothing() : new Withdrawn(withdrawn);
+            // Reports with the rows of a replaced or undone file stay and are revised: they may be signed.
+            return Endings.isWithdrawal(withdrawn) ? new Withdrawn(withdrawn) : new Nothing();
         }
         if (event.data() instanceof Command command) {
             Map<String, String> arguments = command.arguments();

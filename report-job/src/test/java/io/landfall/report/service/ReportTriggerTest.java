@@ -3,8 +3,11 @@ package io.landfall.report.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.event.EventData.FileWithdrawn;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.history.Endings;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
 import io.landfall.report.job.ReportScope;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +22,17 @@ class ReportTriggerTest {
         assertThat(annotate("texts", "{\"aim\": \" Brakes \"}"))
                 .isEqualTo(new ReportTrigger.Report(
                         new ReportScope.AnnotatedReport(FILE, 2, Map.of("aim", "Brakes"), "c-1")));
+    }
+
+    @Test
+    void onlyAWithdrawalRemovesReports() {
+        assertThat(ended(Endings.KEPT)).isInstanceOf(ReportTrigger.Nothing.class);
+        assertThat(ended(Message.text("withdrawn by Anna"))).isInstanceOf(ReportTrigger.Withdrawn.class);
+    }
+
+    private static ReportTrigger ended(Message reason) {
+        return ReportTrigger.by(
+                StageEvent.ofFile(FILE, SampleEvents.MADE, new FileWithdrawn(FILE, reason, SampleEvents.MADE)));
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
@@ -37,6 +38,8 @@ import io.landfall.job.landing.version.KnownFiles;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,15 +125,15 @@ public final class WithdrawFile implements Handler {
         Message reason = Message.of("file.withdrawn")
                 .with("user", order.person())
                 .with("reason", Order.shortened(order.required(Argument.REASON)));
-        hdfs.writeNew(
-                Layout.withdrawn(file), Json.bytes(commits.read(file.dataset(), state -> record(state, file, reason))));
+        Withdrawal withdrawal = commits.read(file.dataset(), state -> record(state, file, reason));
+        hdfs.writeNew(Layout.withdrawn(file), Json.bytes(withdrawal));
         return OrderedChanges.reply(
                 done,
                 commits.commit(
                         file.dataset(),
                         new OrderedChanges(hdfs, clock).cause(order, Change.Kind.WITHDRAWAL),
                         List.of(new Step.Withdraw(file.fileId())),
-                        entry(claim, reason)));
+                        entry(claim, withdrawal, reason)));
     }
 
     /** The earlier edits of a renamed file are at its old path. */
@@ -153,7 +156,7 @@ public final class WithdrawFile implements Handler {
                         .toList());
     }
 
-    private LedgerEntry.Builder entry(Claim claim, Message reason) throws IOException {
+    private LedgerEntry.Builder entry(Claim claim, Withdrawal withdrawal, Message reason) throws IOException {
         FileRef file = claim.files().get(0).file();
         List<LedgerEntry> older = history.of(file.dataset(), file.fileId()).closed();
         LedgerEntry newest = older.get(older.size() - 1);
@@ -163,9 +166,23 @@ public final class WithdrawFile implements Handler {
                 .content(Optional.empty(), newest.sha256())
                 .contract(newest.contractVersion(), newest.contractSha256())
                 .companions(KeptCompanion.seen(newest.companions()), Map.of())
-                .time(LedgerEntry.ARRIVED, older.get(0).timings().getOrDefault(LedgerEntry.ARRIVED, newest.modified()))
+                .time(LedgerEntry.ARRIVED, firstArrival(withdrawal, older.get(0)))
                 .supersedes(history.sealedBefore(file))
                 .codedNotes(List.of(reason));
+    }
+
+    /** Reports since then may have its rows. A renamed file came under another name. */
+    private Instant firstArrival(Withdrawal withdrawal, LedgerEntry first) throws IOException {
+        List<LedgerEntry> entries = new ArrayList<>(List.of(first));
+        for (String id : withdrawal.versions()) {
+            if (!id.startsWith(first.file().fileId())) {
+                history.entry(new UnitRef(first.file().dataset(), id).file()).ifPresent(entries::add);
+            }
+        }
+        return entries.stream()
+                .map(entry -> entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified()))
+                .min(Instant::compareTo)
+                .orElseThrow();
     }
 
     private Message withAdvice(Message what) {

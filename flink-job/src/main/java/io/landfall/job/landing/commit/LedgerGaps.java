@@ -2,6 +2,7 @@ package io.landfall.job.landing.commit;
 
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.Endings;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
@@ -162,10 +163,15 @@ final class LedgerGaps {
                 .layout(Optional.empty())
                 .answers(Map.of())
                 .supersedes(Optional.of(ended.file().generation()));
+        Message reason = state.of(ended)
+                        .filter(version -> version.status() == Decision.Status.WITHDRAWN)
+                        .isPresent()
+                ? Message.of("commit.withdrawn")
+                : Endings.KEPT;
         return state.of(ended)
                 .flatMap(state::inPlaceOf)
                 .filter(next -> !next.stored().file().fileId().equals(file.fileId()))
                 .map(next -> entry.replacedBy(Entries.successor(next)))
-                .orElseGet(() -> entry.withdrawn().codedNotes(List.of(Message.of("commit.ended"))));
+                .orElseGet(() -> entry.withdrawn().codedNotes(List.of(reason)));
     }
 }

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.answer.Replacing;
+import io.landfall.contract.event.EventData.FileWithdrawn;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.Endings;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.history.Snapshots;
@@ -21,6 +23,7 @@ import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.ledger.Successor;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.text.Sha256;
@@ -145,6 +148,42 @@ class CommitsTest {
         assertThat(generations("b").newestSealed().orElseThrow().replaces())
                 .containsExactly(generations("a").newest().orElseThrow());
         assertThat(new UnsettledPaths(hdfs, DATASET).all()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void anEventShowsWhetherAFileWasWithdrawnOrOnlyUndone(boolean withdraws) throws Exception {
+        Change arrival = sales.process().seal(sales.unit("a", 1, ROWS)).change();
+        Committed ended = command(withdraws ? new Step.Withdraw(file("a", 1).fileId()) : new Step.Undo(arrival));
+
+        assertThat(ended.events())
+                .map(event -> Endings.isWithdrawal((FileWithdrawn) event.data()))
+                .containsExactly(withdraws);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aVersionThatEndsWhileItIsProcessedAgainStaysEnded(boolean expires) throws Exception {
+        Change arrival = sales.process().seal(sales.unit("a", 1, ROWS)).change();
+        new ReprocessFile(hdfs)
+                .claimVersion(
+                        arrival.versions().get(0), "again", entry -> ReprocessFile.Terms.of(entry, Optional.empty()));
+        command(expires ? new Step.Expire(Instant.MAX) : new Step.Undo(arrival));
+        sales.process().seal(sales.unit("a", 2, ROWS));
+
+        assertThat(sales.counting()).isEmpty();
+    }
+
+    @Test
+    void aFileThatAnEarlierReleaseReplacedCountsAgainInPlaceOfItsSuccessor() throws Exception {
+        sales.writeAsBefore(sales.entry("a", 1, ROWS));
+        sales.writeAsBefore(sales.entry("b", 1, "4,1"));
+        LedgerEntry again = sales.writeAsBefore(sales.entry("b", 2, "4,1"));
+        sales.writeAsBefore(
+                sales.entry("a", 2, "").replacedBy(new Successor(again.file(), again.unit(), again.sha256())));
+        command(new Step.Restore(file("a", 1).key()));
+
+        assertThat(sales.counting()).containsExactly("a");
     }
 
     @Test
