@@ -235,7 +235,6 @@ class FileSendersTest {
                 "_file,_generation,_row,invoice,day\nSouth/jan.csv,1,3,A3,2026-01-02\n"
                         .getBytes(StandardCharsets.UTF_8));
         LedgerEntry sameBytes = drop("apart", "north/copy.csv", rows);
-        
 
         assertThat(sameBytes.question().map(Question::kind)).contains(Question.Kind.REPLACES);
         assertThat(job.closed("apart", "north/apart.rejects.csv", 1)

@@ -125,9 +125,9 @@ final class Displacement {
     }
 
     private boolean winsRow(Version one, Version other) {
-        return byKey(one, other) || (rules.displacesByTime() && one.sender().equals(other.sender()))
-                ? rules.keyWins(one, other)
-                : Links.outranks(one, other);
+        boolean isByOrder =
+                byKey(one, other) || (rules.displacesByTime() && one.sender().equals(other.sender()));
+        return isByOrder ? rules.keyWins(one, other) : Links.outranks(one, other);
     }
 
     /** The other accepted versions of its sender that share its time, if the series relates them by that. */

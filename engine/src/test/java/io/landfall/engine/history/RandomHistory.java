@@ -43,7 +43,7 @@ final class RandomHistory {
 
     RandomHistory(StoredTables tables, int seed) {
         random = new Random(seed * 0x9e3779b97f4a7c15L);
-        kind = Kind.values()[seed % Kind.values().length];
+        kind = List.of(Kind.values()).get(seed % Kind.values().length);
         hasKey = kind.name().endsWith("KEY") || random.nextBoolean();
         hasOneName = random.nextInt(4) == 0;
         dataset = new PlayedDataset(tables, "history-" + seed, kind, hasKey);

@@ -67,11 +67,13 @@ public final class ParsedText {
     }
 
     /** The rows of a range, the first of which has a number. */
-public static SliceBatch numbered(DatasetContract contract, List<String> header, byte[] bytes, int capacity, long firstRow) {
-return batch(contract, context(contract, header, TIME), bytes, capacity, firstRow);
-}
+    public static SliceBatch numbered(
+            DatasetContract contract, List<String> header, byte[] bytes, int capacity, long firstRow) {
+        return batch(contract, context(contract, header, TIME), bytes, capacity, firstRow);
+    }
 
-private static SliceBatch batch(DatasetContract contract, RangeContext context, byte[] bytes, int capacity, long firstRow) {
+    private static SliceBatch batch(
+            DatasetContract contract, RangeContext context, byte[] bytes, int capacity, long firstRow) {
         SliceBatch batch = new SliceBatch(context, bytes, contract.columns().size(), capacity, firstRow);
         new CsvParser(contract.csv(), context.columnOfField(), 2).parse(batch, 0, bytes.length, true);
         batch.markLast();

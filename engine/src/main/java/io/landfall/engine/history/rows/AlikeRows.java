@@ -42,7 +42,9 @@ final class AlikeRows {
     }
 
     private static long hash(int[] row) {
-        return IntStream.range(0, row.length).mapToLong(column -> hash(row, column)).sum();
+        return IntStream.range(0, row.length)
+                .mapToLong(column -> hash(row, column))
+                .sum();
     }
 
     private static long hash(int[] row, int column) {

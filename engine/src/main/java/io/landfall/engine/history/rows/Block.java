@@ -58,7 +58,9 @@ final class Block {
 
     /** The rows with these ascending indexes. */
     Block select(int[] rows) {
-        return rows.length == size ? this : new Block(rows.length, names, name -> fetch(name).select(rows));
+        return rows.length == size
+                ? this
+                : new Block(rows.length, names, name -> fetch(name).select(rows));
     }
 
     /** A copy that no longer needs its source. */

@@ -22,6 +22,8 @@ public record Bounds(long first, long last) {
 
     /** Of local times. */
     Optional<Span> span() {
-        return first > last || last == Micros.NONE ? Optional.empty() : Optional.of(new Span(Micros.time(first), Micros.time(last)));
+        return first > last || last == Micros.NONE
+                ? Optional.empty()
+                : Optional.of(new Span(Micros.time(first), Micros.time(last)));
     }
 }

@@ -71,12 +71,17 @@ final class Candidates {
                     .filter(times -> !times.equals(Bounds.NONE))
                     .orElse(Bounds.ALL);
         }
-        return summary.flatMap(RowSummary::keys).filter(any -> by == By.KEY).map(RowSummary.Keys::bounds).orElse(Bounds.ALL);
+        return summary.flatMap(RowSummary::keys)
+                .filter(any -> by == By.KEY)
+                .map(RowSummary.Keys::bounds)
+                .orElse(Bounds.ALL);
     }
 
     /** The bounds that those of another version must overlap. */
     private Bounds sought(Version version) throws IOException {
-        return blocks.summary(version.stored()).hasUndatedRows() && shape.pairsShareTime(by) ? Bounds.ALL : knownBounds(version);
+        return blocks.summary(version.stored()).hasUndatedRows() && shape.pairsShareTime(by)
+                ? Bounds.ALL
+                : knownBounds(version);
     }
 
     boolean mayShare(Version version, Version other) throws IOException {
@@ -139,6 +144,9 @@ final class Candidates {
         HashIndex hashes = Objects.requireNonNull(index);
         BitSet numbers = new BitSet();
         blocks.each(version.stored(), block -> hashes.find(shape.hashes(block, by), numbers));
-        return numbers.stream().mapToObj(numbered::get).filter(current::contains).toList();
+        return numbers.stream()
+                .mapToObj(numbered::get)
+                .filter(current::contains)
+                .toList();
     }
 }

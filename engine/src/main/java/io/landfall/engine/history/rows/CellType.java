@@ -10,7 +10,16 @@ import io.landfall.contract.dataset.ColumnType;
 record CellType(Kind kind, int scale) {
     static final CellType TEXT = new CellType(Kind.TEXT, 0);
 
-    enum Kind { TEXT, EXACT, DOUBLE, BOOLEAN, DATE, TIME, LOCAL_TIMESTAMP, INSTANT }
+    enum Kind {
+        TEXT,
+        EXACT,
+        DOUBLE,
+        BOOLEAN,
+        DATE,
+        TIME,
+        LOCAL_TIMESTAMP,
+        INSTANT
+    }
 
     static CellType of(ColumnType type) {
         return new CellType(kindOf(type), type instanceof ColumnType.Decimal decimal ? decimal.scale() : 0);

@@ -101,7 +101,8 @@ final class Cells {
         return switch (isText(row) ? CellType.Kind.TEXT : type.kind()) {
             case TEXT -> new String(texts[row], StandardCharsets.UTF_8);
             case EXACT -> BigDecimal.valueOf(numbers[row], type.scale()).toPlainString();
-            case DOUBLE -> ShortestDecimal.of(Double.longBitsToDouble(numbers[row])).replaceFirst("\\.0$", "");
+            case DOUBLE ->
+                ShortestDecimal.of(Double.longBitsToDouble(numbers[row])).replaceFirst("\\.0$", "");
             case BOOLEAN -> Boolean.toString(numbers[row] != 0);
             case DATE -> LocalDate.ofEpochDay(numbers[row]).toString();
             case TIME -> Micros.time(numbers[row]).format(DateTimeFormatter.ISO_LOCAL_TIME);

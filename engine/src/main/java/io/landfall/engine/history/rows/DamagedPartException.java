@@ -1,6 +1,5 @@
 package io.landfall.engine.history.rows;
 
-
 /** Stored rows are missing or can't be decoded. It is unchecked, since columns are read when they are first used. */
 final class DamagedPartException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -22,7 +22,8 @@ final class DeliveryColumns {
         this.shape = shape;
         this.time = contract.columns().stream()
                 .map(Column::name)
-                .filter(name -> contract.fileRules().delivery().contains(name) && shape.type(name).hasDate())
+                .filter(name -> contract.fileRules().delivery().contains(name)
+                        && shape.type(name).hasDate())
                 .findFirst();
         this.others = new ArrayList<>(contract.fileRules().delivery());
         time.ifPresent(others::remove);
@@ -32,7 +33,9 @@ final class DeliveryColumns {
         TreeSet<Long> smallest = new TreeSet<>();
         long[] hashes = shape.hashes(block, others).high;
         for (int row = 0; row < hashes.length; row++) {
-            if ((row == 0 || hashes[row] != hashes[row - 1]) && smallest.add(hashes[row]) && smallest.size() > RowSummary.MANY) {
+            if ((row == 0 || hashes[row] != hashes[row - 1])
+                    && smallest.add(hashes[row])
+                    && smallest.size() > RowSummary.MANY) {
                 smallest.pollLast();
             }
         }
@@ -45,10 +48,13 @@ final class DeliveryColumns {
     /** Files in which these columns are empty must not all become one delivery. */
     Optional<Version.DeliveryValues> values(RowSummary.Delivery found) {
         Optional<Span> period = found.times().span();
-        if (time.isPresent() != period.isPresent() || (!others.isEmpty() && found.hashes().stream().allMatch(hash -> hash == 0))) {
+        if (time.isPresent() != period.isPresent()
+                || (!others.isEmpty() && found.hashes().stream().allMatch(hash -> hash == 0))) {
             return Optional.empty();
         }
         return Optional.of(new Version.DeliveryValues(
-                found.hashes().stream().mapToLong(RowHashes::mix).sum(), found.hashes().size() >= RowSummary.MANY, period));
+                found.hashes().stream().mapToLong(RowHashes::mix).sum(),
+                found.hashes().size() >= RowSummary.MANY,
+                period));
     }
 }

@@ -12,7 +12,8 @@ final class Digits {
     private static final MathContext KEPT = new MathContext(15);
     private static final double LIMIT = 1e15;
     private static final double LOG10_OF_2 = Math.log10(2);
-    private static final double[] POWERS = DoubleStream.iterate(1, power -> power * 10).limit(MAX_SCALE + 1).toArray();
+    private static final double[] POWERS =
+            DoubleStream.iterate(1, power -> power * 10).limit(MAX_SCALE + 1).toArray();
 
     private Digits() {}
 

@@ -18,7 +18,8 @@ final class HashIndex {
     /** Returns whether there is room for so many more rows, and takes it. */
     boolean reserve(long rows, long memory) {
         synchronized (SIZES) {
-            boolean fits = (rows + SIZES.values().stream().mapToLong(Long::longValue).sum()) * BYTES_PER_ROW <= memory;
+            boolean fits =
+                    (rows + SIZES.values().stream().mapToLong(Long::longValue).sum()) * BYTES_PER_ROW <= memory;
             SIZES.merge(this, fits ? rows : 0, Long::sum);
             return fits;
         }

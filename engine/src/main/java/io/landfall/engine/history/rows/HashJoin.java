@@ -43,10 +43,12 @@ final class HashJoin {
      */
     List<Paired> pair(Side mine, List<Side> others, boolean oneToOne) throws IOException {
         if (others.size() == 1 && others.get(0).rows() < mine.rows()) {
-            Paired swapped = pair(others.get(0), mine, oneToOne);
-            return List.of(new Paired(swapped.theirs(), swapped.mine()));
+            Paired swapped = pair(/* mine= */ others.get(0), /* other= */ mine, oneToOne);
+            return List.of(new Paired(/* mine= */ swapped.theirs(), /* theirs= */ swapped.mine()));
         }
-        List<Paired> all = others.stream().map(other -> new Paired(new Positions(), new Positions())).toList();
+        List<Paired> all = others.stream()
+                .map(other -> new Paired(new Positions(), new Positions()))
+                .toList();
         int passes = others.isEmpty() ? 0 : passes(mine);
         for (int pass = 0; pass < passes; pass++) {
             Chains chains = new Chains((int) (mine.rows() / passes));
@@ -91,7 +93,8 @@ final class HashJoin {
     private static void scan(Side side, int pass, int passes, Taker taker) throws IOException {
         side.scan().each((hashes, positions) -> {
             for (int i = 0; i < positions.length; i++) {
-                if (!hashes.unpaired[i] && (Integer.toUnsignedLong((int) hashes.high[i]) * passes) >>> Integer.SIZE == pass) {
+                if (!hashes.unpaired[i]
+                        && (Integer.toUnsignedLong((int) hashes.high[i]) * passes) >>> Integer.SIZE == pass) {
                     taker.take(hashes.high[i], hashes.low[i], Math.toIntExact(positions[i]));
                 }
             }

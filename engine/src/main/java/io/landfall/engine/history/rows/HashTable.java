@@ -1,6 +1,5 @@
 package io.landfall.engine.history.rows;
 
-
 /** An open hash table from 96 bits of a row's hash to a number, in 16 bytes a slot. A slot whose number is 0 is free. */
 final class HashTable {
     private static final long NUMBER = 0xffff_ffffL;

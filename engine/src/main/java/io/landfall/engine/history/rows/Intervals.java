@@ -19,19 +19,25 @@ final class Intervals<T> {
         remove(value);
         if (bounds.first() <= bounds.last()) {
             all.put(value, bounds);
-            starts(bounds).computeIfAbsent(bounds.first(), any -> new LinkedHashSet<>(2)).add(value);
+            starts(bounds)
+                    .computeIfAbsent(bounds.first(), any -> new LinkedHashSet<>(2))
+                    .add(value);
         }
     }
 
     void remove(T value) {
         Bounds bounds = all.remove(value);
         if (bounds != null) {
-            starts(bounds).computeIfPresent(bounds.first(), (start, values) -> values.remove(value) && values.isEmpty() ? null : values);
+            starts(bounds)
+                    .computeIfPresent(
+                            bounds.first(),
+                            (start, values) -> values.remove(value) && values.isEmpty() ? null : values);
         }
     }
 
     private NavigableMap<Long, Set<T>> starts(Bounds bounds) {
-        return classes.computeIfAbsent(Long.SIZE - Long.numberOfLeadingZeros(bounds.last() - bounds.first()), any -> new TreeMap<>());
+        return classes.computeIfAbsent(
+                Long.SIZE - Long.numberOfLeadingZeros(bounds.last() - bounds.first()), any -> new TreeMap<>());
     }
 
     /** At most so many, in no order. */
@@ -43,7 +49,9 @@ final class Intervals<T> {
         for (Map.Entry<Integer, NavigableMap<Long, Set<T>>> each : classes.entrySet()) {
             long earliest = bounds.first() - (1L << each.getKey());
             boolean overflows = each.getKey() == Long.SIZE || earliest > bounds.first();
-            for (Set<T> values : each.getValue().subMap(overflows ? Long.MIN_VALUE : earliest, true, bounds.last(), true).values()) {
+            for (Set<T> values : each.getValue()
+                    .subMap(overflows ? Long.MIN_VALUE : earliest, true, bounds.last(), true)
+                    .values()) {
                 for (T value : values) {
                     if (found.size() == limit) {
                         return found;

@@ -7,7 +7,8 @@ import java.util.function.Function;
 
 /** A version with one generation of its rows. While it is corrected or processed again, it is listed with both. */
 final class Listed {
-    static final Comparator<Version> LATEST_FIRST = Comparator.comparing((Version version) -> version.stored().sealedAt())
+    static final Comparator<Version> LATEST_FIRST = Comparator.comparing(
+                    (Version version) -> version.stored().sealedAt())
             .thenComparing(Version::id)
             .thenComparing(version -> version.stored().file().key())
             .reversed();

@@ -40,17 +40,20 @@ final class Micros {
     }
 
     static int[] months(long[] times) {
-int[] months = new int[times.length];
-for (int i = 0; i < times.length; i++) {
-boolean isSameDay = i > 0 && Math.floorDiv(times[i], PER_DAY) == Math.floorDiv(times[i - 1], PER_DAY);
-months[i] = isSameDay ? months[i - 1] : month(times[i]);
-}
-return months;
-}
+        int[] months = new int[times.length];
+        for (int i = 0; i < times.length; i++) {
+            boolean isSameDay = i > 0 && Math.floorDiv(times[i], PER_DAY) == Math.floorDiv(times[i - 1], PER_DAY);
+            months[i] = isSameDay ? months[i - 1] : month(times[i]);
+        }
+        return months;
+    }
 
     /** Such as {@code 2026-03}; empty for 0. */
     static String monthName(int month) {
-        return month == 0 ? "" : YearMonth.of(Math.floorDiv(month, 100), Math.floorMod(month, 100)).toString();
+        return month == 0
+                ? ""
+                : YearMonth.of(Math.floorDiv(month, 100), Math.floorMod(month, 100))
+                        .toString();
     }
 
     /** The local times of a column with dates. */

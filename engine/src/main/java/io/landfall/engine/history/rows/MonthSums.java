@@ -93,7 +93,8 @@ final class MonthSums {
         for (Open month : months.values()) {
             List<RowSummary.Sum> sums = new ArrayList<>();
             month.sums.forEach((column, units) -> units.values()
-                    .forEach(each -> sums.add(new RowSummary.Sum(column, each.unit(), each.sum().value()))));
+                    .forEach(each -> sums.add(
+                            new RowSummary.Sum(column, each.unit(), each.sum().value()))));
             all.add(new RowSummary.Month(new Bounds(month.first, month.last), month.rows, List.copyOf(sums)));
         }
         return all;

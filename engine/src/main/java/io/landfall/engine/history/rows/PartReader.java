@@ -37,7 +37,10 @@ final class PartReader implements AutoCloseable {
         PartInput part = new PartInput(hdfs, path);
         this.input = part;
         this.reader = part.decode(() -> ParquetFileReader.open(
-                part, HadoopReadOptions.builder(hdfs.configuration()).usePageChecksumVerification(true).build()));
+                part,
+                HadoopReadOptions.builder(hdfs.configuration())
+                        .usePageChecksumVerification(true)
+                        .build()));
         this.schema = reader.getFileMetaData().getSchema();
         schema.getFields().forEach(field -> names.add(field.getName()));
         names.removeAll(Set.of(FILE_ID, GENERATION, Block.ROW));
@@ -76,9 +79,12 @@ final class PartReader implements AutoCloseable {
             long[] generations = block.fetch(GENERATION).numbers;
             int from = 0;
             for (int to = 1; to <= block.size(); to++) {
-                if (to == block.size() || generations[to] != generations[from] || !Arrays.equals(ids.bytes(to), ids.bytes(from))) {
+                if (to == block.size()
+                        || generations[to] != generations[from]
+                        || !Arrays.equals(ids.bytes(to), ids.bytes(from))) {
                     files.computeIfAbsent(ids.text(from) + "-g" + generations[from], any -> new ArrayList<>())
-                            .add(block.select(IntStream.range(from, to).toArray()).detached());
+                            .add(block.select(IntStream.range(from, to).toArray())
+                                    .detached());
                     from = to;
                 }
             }
@@ -90,7 +96,9 @@ final class PartReader implements AutoCloseable {
         MessageType one = new MessageType(schema.getName(), schema.getType(name));
         reader.setRequestedSchema(one);
         return new Cursor(new ColumnReadStoreImpl(
-                        reader.readRowGroup(group), new DummyRecordConverter(one).getRootConverter(), one,
+                        reader.readRowGroup(group),
+                        new DummyRecordConverter(one).getRootConverter(),
+                        one,
                         reader.getFileMetaData().getCreatedBy())
                 .getColumnReader(one.getColumns().get(0)));
     }
@@ -151,7 +159,8 @@ final class PartReader implements AutoCloseable {
                 case DOUBLE -> cells.numbers[row] = Double.doubleToRawLongBits(values.getDouble());
                 case FLOAT -> cells.numbers[row] = Double.doubleToRawLongBits(values.getFloat());
                 case BOOLEAN -> cells.numbers[row] = values.getBoolean() ? 1 : 0;
-                case BINARY, FIXED_LEN_BYTE_ARRAY, INT96 -> cells.setText(row, values.getBinary().getBytesUnsafe());
+                case BINARY, FIXED_LEN_BYTE_ARRAY, INT96 ->
+                    cells.setText(row, values.getBinary().getBytesUnsafe());
             }
         }
     }

@@ -31,15 +31,28 @@ public record Preview(List<String> headers, List<List<String>> rows) {
         int[] partners = key.isEmpty() ? AlikeRows.partners(hashes(before), hashes(after)) : byKey(key, before, after);
         Set<Integer> kept = Arrays.stream(partners).boxed().collect(Collectors.toSet());
         List<List<String>> rows = new ArrayList<>();
-        rows.addAll(marked("≠", IntStream.range(0, after.size()).filter(row -> partners[row] >= 0)
-                .mapToObj(row -> both(before.get(partners[row]), after.get(row)))));
-        rows.addAll(marked("+", IntStream.range(0, after.size()).filter(row -> partners[row] < 0).mapToObj(after::get)));
-        rows.addAll(marked("−", IntStream.range(0, before.size()).filter(row -> !kept.contains(row)).mapToObj(before::get)));
+        rows.addAll(marked(
+                "≠",
+                IntStream.range(0, after.size())
+                        .filter(row -> partners[row] >= 0)
+                        .mapToObj(row -> both(before.get(partners[row]), after.get(row)))));
+        rows.addAll(marked(
+                "+",
+                IntStream.range(0, after.size())
+                        .filter(row -> partners[row] < 0)
+                        .mapToObj(after::get)));
+        rows.addAll(marked(
+                "−",
+                IntStream.range(0, before.size())
+                        .filter(row -> !kept.contains(row))
+                        .mapToObj(before::get)));
         return new Preview(Stream.concat(Stream.of("±"), titles.stream()).toList(), rows);
     }
 
     private static List<int[]> hashes(List<List<String>> rows) {
-        return rows.stream().map(row -> row.stream().mapToInt(String::hashCode).toArray()).toList();
+        return rows.stream()
+                .map(row -> row.stream().mapToInt(String::hashCode).toArray())
+                .toList();
     }
 
     private static int[] byKey(List<Integer> key, List<List<String>> before, List<List<String>> after) {
@@ -49,12 +62,15 @@ public record Preview(List<String> headers, List<List<String>> rows) {
         }
         earlier.keySet().removeIf(values -> values.contains(""));
         return after.stream()
-                .mapToInt(row -> Objects.requireNonNullElse(earlier.remove(key.stream().map(row::get).toList()), -1))
+                .mapToInt(row -> Objects.requireNonNullElse(
+                        earlier.remove(key.stream().map(row::get).toList()), -1))
                 .toArray();
     }
 
     private static List<List<String>> marked(String mark, Stream<List<String>> rows) {
-        return rows.limit(MAX_ROWS_OF_A_KIND).map(row -> Stream.concat(Stream.of(mark), row.stream()).toList()).toList();
+        return rows.limit(MAX_ROWS_OF_A_KIND)
+                .map(row -> Stream.concat(Stream.of(mark), row.stream()).toList())
+                .toList();
     }
 
     private static List<String> both(List<String> before, List<String> after) {

@@ -27,7 +27,9 @@ final class Recent<K, V> {
     }
 
     Optional<V> get(K key) {
-        return Optional.ofNullable(reference.get()).map(kept -> kept.entries.get(key)).map(Weighed::value);
+        return Optional.ofNullable(reference.get())
+                .map(kept -> kept.entries.get(key))
+                .map(Weighed::value);
     }
 
     void put(K key, V value, long weight) {

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 
 /** Gives stored values the type that their column has today. A value that the type can't hold exactly becomes a text. */
 final class Retyping {
-    private static final Pattern NUMBER = Pattern.compile("[-+]?(\\d{1,40}(\\.\\d{0,40})?|\\.\\d{1,40})([eE][-+]?\\d{1,3})?");
+    private static final Pattern NUMBER =
+            Pattern.compile("[-+]?(\\d{1,40}(\\.\\d{0,40})?|\\.\\d{1,40})([eE][-+]?\\d{1,3})?");
     private static final Pattern SPACES = Pattern.compile("\\h");
     /** Before three digits, a comma may separate thousands. */
     private static final Pattern DECIMAL_COMMA = Pattern.compile(",(?!\\d{3}$)");
@@ -72,11 +73,15 @@ final class Retyping {
     private String text(Cells stored, int row) {
         if (stored.type.kind() == CellType.Kind.DOUBLE && !isKey) {
             double value = Double.longBitsToDouble(stored.numbers[row]);
-            return Double.isFinite(value) ? Digits.decimal(value).stripTrailingZeros().toPlainString() : stored.text(row);
+            return Double.isFinite(value)
+                    ? Digits.decimal(value).stripTrailingZeros().toPlainString()
+                    : stored.text(row);
         }
         // An amount is written with its decimal places, and an id without.
         return stored.type.scale() > 0 && (isKey || !type.equals(CellType.TEXT))
-                ? BigDecimal.valueOf(stored.numbers[row], stored.type.scale()).stripTrailingZeros().toPlainString()
+                ? BigDecimal.valueOf(stored.numbers[row], stored.type.scale())
+                        .stripTrailingZeros()
+                        .toPlainString()
                 : stored.text(row);
     }
 
@@ -90,16 +95,18 @@ final class Retyping {
     private Optional<Long> parse(String text, List<DateTimeFormatter> formats) {
         return switch (type.kind()) {
             case TEXT -> Optional.empty();
-            case EXACT -> number(text)
-                    .map(number -> number.movePointRight(type.scale()))
-                    .filter(unscaled -> unscaled.compareTo(BigDecimal.valueOf(unscaled.longValue())) == 0)
-                    .map(BigDecimal::longValue);
+            case EXACT ->
+                number(text)
+                        .map(number -> number.movePointRight(type.scale()))
+                        .filter(unscaled -> unscaled.compareTo(BigDecimal.valueOf(unscaled.longValue())) == 0)
+                        .map(BigDecimal::longValue);
             case DOUBLE -> number(text).map(number -> Double.doubleToLongBits(number.doubleValue()));
             case BOOLEAN -> bool(text, (ColumnType.Bool) declared);
-            case DATE, TIME, LOCAL_TIMESTAMP, INSTANT -> formats.stream()
-                    .flatMap(format -> time(text, format).stream())
-                    .findFirst()
-                    .flatMap(this::stored);
+            case DATE, TIME, LOCAL_TIMESTAMP, INSTANT ->
+                formats.stream()
+                        .flatMap(format -> time(text, format).stream())
+                        .findFirst()
+                        .flatMap(this::stored);
         };
     }
 
@@ -114,7 +121,8 @@ final class Retyping {
 
     private List<DateTimeFormatter> formats(CellType stored) {
         if (stored.hasDate()) {
-            return List.of(stored.kind() == CellType.Kind.DATE ? DateTimeFormatter.ISO_DATE : DateTimeFormatter.ISO_DATE_TIME);
+            return List.of(
+                    stored.kind() == CellType.Kind.DATE ? DateTimeFormatter.ISO_DATE : DateTimeFormatter.ISO_DATE_TIME);
         }
         ColumnType written = declared instanceof ColumnType.Time time ? time.onFirstDay() : declared;
         Stream<String> patterns = Stream.empty();
@@ -155,9 +163,13 @@ final class Retyping {
 
     private Optional<Long> stored(LocalDateTime time) {
         if (type.kind() == CellType.Kind.DATE) {
-            return time.toLocalTime().equals(LocalTime.MIDNIGHT) ? Optional.of(time.toLocalDate().toEpochDay()) : Optional.empty();
+            return time.toLocalTime().equals(LocalTime.MIDNIGHT)
+                    ? Optional.of(time.toLocalDate().toEpochDay())
+                    : Optional.empty();
         }
         return Optional.of(Micros.of(
-                type.kind() == CellType.Kind.INSTANT ? LocalDateTime.ofInstant(time.atZone(zone).toInstant(), ZoneOffset.UTC) : time));
+                type.kind() == CellType.Kind.INSTANT
+                        ? LocalDateTime.ofInstant(time.atZone(zone).toInstant(), ZoneOffset.UTC)
+                        : time));
     }
 }

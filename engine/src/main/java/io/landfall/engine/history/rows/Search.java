@@ -62,7 +62,8 @@ final class Search {
     }
 
     private static boolean isUpToDate(Version listed, Version now) {
-        return listed.facts().span().equals(now.facts().span()) && listed.stored().sealedAt().equals(now.stored().sealedAt());
+        return listed.facts().span().equals(now.facts().span())
+                && listed.stored().sealedAt().equals(now.stored().sealedAt());
     }
 
     void remove(String id, Predicate<Listed> gone) {
@@ -95,7 +96,8 @@ final class Search {
         Candidates all = candidates(by);
         if (version.stored().rows() == 0
                 || (blocks.knownSummary(version.stored()).isEmpty()
-                        && latestFirst.values().stream().allMatch(listed -> listed.among(others).isEmpty()))) {
+                        && latestFirst.values().stream()
+                                .allMatch(listed -> listed.among(others).isEmpty()))) {
             return List.of();
         }
         List<Shared> found = limit < MAX_TRIED ? amongLatest(version, by, others, limit) : List.of();
@@ -115,7 +117,8 @@ final class Search {
     }
 
     /** Where keys are numbers of lines, all versions share some. The latest ones then reach the limit. */
-    private List<Shared> amongLatest(Version version, By by, Function<String, Optional<Version>> among, int limit) throws IOException {
+    private List<Shared> amongLatest(Version version, By by, Function<String, Optional<Version>> among, int limit)
+            throws IOException {
         List<Shared> found = new ArrayList<>();
         for (Listed listed : latestFirst.values().stream().limit(MAX_TRIED).toList()) {
             Optional<Version> other = listed.among(among);
@@ -137,7 +140,8 @@ final class Search {
 
     private void sample(Version version, List<Version> others) throws IOException {
         if (shape.rules().key().isEmpty() && maySample(version)) {
-            List<Version> large = new ArrayList<>(others.stream().filter(Search::maySample).toList());
+            List<Version> large =
+                    new ArrayList<>(others.stream().filter(Search::maySample).toList());
             large.removeAll(comparisons.sharingSamples(version, large));
             remarks.checkRead(version, large);
             if (others.removeAll(large)) {
@@ -148,6 +152,7 @@ final class Search {
 
     /** An answer must end the same rows from either side, which a sample does not ensure. */
     private static boolean maySample(Version version) {
-        return version.stored().rows() > MAX_UNSAMPLED_ROWS && version.decision().links().isEmpty();
+        return version.stored().rows() > MAX_UNSAMPLED_ROWS
+                && version.decision().links().isEmpty();
     }
 }

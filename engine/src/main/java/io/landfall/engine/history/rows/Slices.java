@@ -26,7 +26,8 @@ final class Slices {
     /** The rows that may be pairs: those of a sender, and of snapshots those of one day. */
     record Group(String sender, Optional<LocalDate> day) {
         Bounds times(Bounds ofRows) {
-            return day.map(date -> Bounds.of(new Span(date.atStartOfDay(), date.atStartOfDay()))).orElse(ofRows);
+            return day.map(date -> Bounds.of(new Span(date.atStartOfDay(), date.atStartOfDay())))
+                    .orElse(ofRows);
         }
     }
 
@@ -40,7 +41,11 @@ final class Slices {
 
     private Open slice(Group group, int month) {
         return bySender.computeIfAbsent(group.sender(), any -> new TreeMap<>())
-                .computeIfAbsent(group.day().isEmpty() ? month : Micros.month(group.times(Bounds.NONE).first()), any -> new Open());
+                .computeIfAbsent(
+                        group.day().isEmpty()
+                                ? month
+                                : Micros.month(group.times(Bounds.NONE).first()),
+                        any -> new Open());
     }
 
     /** Takes the rows that have no equal on the other side. */
@@ -61,7 +66,8 @@ final class Slices {
     void add(Group group, List<RowSummary.Month> months, boolean begins) {
         for (RowSummary.Month month : months) {
             for (RowSummary.Sum sum : month.sums()) {
-                slice(group, Micros.month(month.times().last())).sums
+                slice(group, Micros.month(month.times().last()))
+                        .sums
                         .computeIfAbsent(sum.column(), any -> new TreeMap<>())
                         .merge(sum.unit(), begins ? sum.amount() : sum.amount().negate(), BigDecimal::add);
             }
@@ -72,25 +78,37 @@ final class Slices {
         List<Effect.Slice> slices = new ArrayList<>();
         bySender.forEach((sender, months) -> months.forEach((month, open) -> {
             List<Effect.Difference> totals = shape.sums().stream()
-                    .flatMap(measure -> differences(measure.column(), open.sums.getOrDefault(measure.column(), Map.of())))
+                    .flatMap(measure ->
+                            differences(measure.column(), open.sums.getOrDefault(measure.column(), Map.of())))
                     .toList();
             if (open.begun + open.ended > 0 || !totals.isEmpty()) {
-                slices.add(new Effect.Slice(sender, Micros.monthName(month), open.times.span(),
-                        open.begun - open.changed, open.changed, open.ended - open.changed, totals));
+                slices.add(new Effect.Slice(
+                        sender,
+                        Micros.monthName(month),
+                        open.times.span(),
+                        open.begun - open.changed,
+                        open.changed,
+                        open.ended - open.changed,
+                        totals));
             }
         }));
         return new Effect(slices);
     }
 
     private Stream<Effect.Difference> differences(String column, Map<String, BigDecimal> byUnit) {
-        List<UnitTotals.Part> parts = UnitTotals.of(List.copyOf(byUnit.entrySet())).parts();
+        List<UnitTotals.Part> parts =
+                UnitTotals.of(List.copyOf(byUnit.entrySet())).parts();
         if (parts.isEmpty()) {
             // With so many values, the column holds something other than units.
-            parts = List.of(new UnitTotals.Part(List.of(""), byUnit.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add)));
+            parts = List.of(new UnitTotals.Part(
+                    List.of(""), byUnit.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add)));
         }
         return parts.stream().filter(part -> part.total().signum() != 0).map(part -> {
             BigDecimal amount = part.total().stripTrailingZeros();
-            return new Effect.Difference(column, shape.rules().contract().titleOf(column), part.spellings().get(0),
+            return new Effect.Difference(
+                    column,
+                    shape.rules().contract().titleOf(column),
+                    part.spellings().get(0),
                     amount.setScale(Math.max(amount.scale(), shape.type(column).scale()), RoundingMode.UNNECESSARY));
         });
     }

@@ -45,7 +45,8 @@ final class StoredBlocks {
     void arriving(LedgerEntry entry, Optional<RowSummary> summary) {
         String key = entry.file().key();
         arriving.put(key, entry.parts(Part.Kind.CURATED));
-        summary.filter(made -> made.contract().equals(shape.rules().contract().sha256()) && made.rows() == entry.rows().stored())
+        summary.filter(made -> made.contract().equals(shape.rules().contract().sha256())
+                        && made.rows() == entry.rows().stored())
                 .ifPresent(made -> summaries.put(key, made));
     }
 
@@ -63,7 +64,9 @@ final class StoredBlocks {
 
     /** Why the rows of a generation could not be read. */
     Optional<String> damage(Stored stored) {
-        return damage.isEmpty() ? Optional.empty() : Optional.ofNullable(damage.get(stored.file().key()));
+        return damage.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(damage.get(stored.file().key()));
     }
 
     Optional<RowSummary> knownSummary(Stored stored) {
@@ -139,7 +142,13 @@ final class StoredBlocks {
                 }
                 files = reader.byFile();
             }
-            decoded.put(part.path(), files, files.values().stream().flatMap(List::stream).mapToLong(Block::weight).sum());
+            decoded.put(
+                    part.path(),
+                    files,
+                    files.values().stream()
+                            .flatMap(List::stream)
+                            .mapToLong(Block::weight)
+                            .sum());
         }
         List<Block> blocks = files.getOrDefault(key, List.of());
         if (blocks.stream().mapToLong(Block::size).sum() != part.rows()) {

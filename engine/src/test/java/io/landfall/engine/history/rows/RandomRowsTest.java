@@ -1,13 +1,14 @@
 package io.landfall.engine.history.rows;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static io.landfall.engine.history.rows.StoredDataset.INTEGER;
-import static io.landfall.engine.history.rows.StoredDataset.TEXT;
+import static io.landfall.engine.history.rows.StoredDataset.DATE;
 import static io.landfall.engine.history.rows.StoredDataset.DECIMAL;
 import static io.landfall.engine.history.rows.StoredDataset.DOUBLE;
-import static io.landfall.engine.history.rows.StoredDataset.DATE;
-import static io.landfall.engine.history.rows.StoredDataset.contract;
+import static io.landfall.engine.history.rows.StoredDataset.INTEGER;
+import static io.landfall.engine.history.rows.StoredDataset.TEXT;
 import static io.landfall.engine.history.rows.StoredDataset.all;
+import static io.landfall.engine.history.rows.StoredDataset.contract;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.RowSet;
@@ -62,9 +63,14 @@ class RandomRowsTest {
         List<String> ids = List.of(INTEGER, TEXT, DECIMAL);
         DatasetContract today = contract(ids.get(seed % 3) + ", unique: true", DATE, seed % 2 == 0 ? DECIMAL : DOUBLE);
         for (int unit = 0; unit < 9; unit++) {
-            List<List<Row>> files = Stream.generate(() -> rows(random)).limit(1 + random.nextInt(5)).toList();
+            List<List<Row>> files = Stream.generate(() -> rows(random))
+                    .limit(1 + random.nextInt(5))
+                    .toList();
             List<Version> added = data.add(
-                    contract(ids.get(unit % 3), DATE, List.of(DECIMAL, DOUBLE, TEXT).get(unit / 3)),
+                    contract(
+                            ids.get(unit % 3),
+                            DATE,
+                            List.of(DECIMAL, DOUBLE, TEXT).get(unit / 3)),
                     files.stream().map(file -> file.stream().map(Row::line)).toList());
             IntStream.range(0, files.size()).forEach(i -> texts.put(added.get(i), files.get(i)));
         }
@@ -78,15 +84,25 @@ class RandomRowsTest {
             RowSet some = numbers(of(other).stream().filter(row -> random.nextInt(4) > 0));
             for (StoredVersionRows rows : random.nextInt(5) == 0 ? List.of(roomy, tight) : List.of(roomy)) {
                 for (By by : By.values()) {
-                    List<Shared> expected = all.stream().filter(each -> !each.equals(version)).sorted(Listed.LATEST_FIRST)
-                            .map(each -> shared(version, each, by)).filter(shared -> !shared.mine().isEmpty()).toList();
+                    List<Shared> expected = all.stream()
+                            .filter(each -> !each.equals(version))
+                            .sorted(Listed.LATEST_FIRST)
+                            .map(each -> shared(version, each, by))
+                            .filter(shared -> !shared.mine().isEmpty())
+                            .toList();
                     assertThat(rows.compare(version, other, by)).isEqualTo(shared(version, other, by));
-                    assertThat(rows.find(version, by, data::any, 2)).isEqualTo(expected.stream().limit(2).toList());
-                    assertThat(rows.find(version, by, data::any, Integer.MAX_VALUE)).isEqualTo(expected);
+                    assertThat(rows.find(version, by, data::any, 2))
+                            .isEqualTo(expected.stream().limit(2).toList());
+                    assertThat(rows.find(version, by, data::any, Integer.MAX_VALUE))
+                            .isEqualTo(expected);
                 }
                 checkOwnRows(rows, version);
-                checkEffect(rows.effect(List.of(new Selection(other, some)), all(version)),
-                        of(other).stream().filter(row -> some.contains(row.number())).toList(), of(version));
+                checkEffect(
+                        rows.effect(List.of(new Selection(other, some)), all(version)),
+                        of(other).stream()
+                                .filter(row -> some.contains(row.number()))
+                                .toList(),
+                        of(version));
             }
         }
     }
@@ -94,9 +110,13 @@ class RandomRowsTest {
     private static List<Row> rows(Random random) {
         int firstId = random.nextInt(12);
         LocalDate firstDay = LocalDate.of(2026, 3, 29).plusDays(random.nextInt(4));
-        return LongStream.rangeClosed(1, 1 + random.nextInt(30)).mapToObj(number -> new Row(number,
+        return LongStream.rangeClosed(1, 1 + random.nextInt(30))
+                .mapToObj(number -> new Row(
+                        number,
                         random.nextInt(10) == 0 ? "" : Integer.toString(firstId + random.nextInt(5)),
-                        random.nextInt(15) == 0 ? "" : firstDay.plusDays(random.nextInt(2)).toString(),
+                        random.nextInt(15) == 0
+                                ? ""
+                                : firstDay.plusDays(random.nextInt(2)).toString(),
                         random.nextBoolean() ? "EUR" : "USD",
                         List.of("0.10", "-1234567.89", "").get(random.nextInt(3))))
                 .toList();
@@ -111,32 +131,48 @@ class RandomRowsTest {
     }
 
     private static List<Row> paired(List<Row> rows, List<Row> others, Function<Row, String> by, boolean once) {
-        List<String> free = new ArrayList<>(others.stream().map(by).filter(text -> !text.isEmpty()).toList());
-        return rows.stream().filter(row -> once ? free.remove(by.apply(row)) : free.contains(by.apply(row))).toList();
+        List<String> free = new ArrayList<>(
+                others.stream().map(by).filter(text -> !text.isEmpty()).toList());
+        return rows.stream()
+                .filter(row -> once ? free.remove(by.apply(row)) : free.contains(by.apply(row)))
+                .toList();
     }
 
     private Shared shared(Version version, Version other, By by) {
         Function<Row, String> text = by == By.KEY ? Row::id : Row::line;
         List<Row> mine = paired(of(version), of(other), text, by == By.VALUES);
-        return new Shared(other.id(), numbers(mine.stream()), numbers(paired(of(other), of(version), text, by == By.VALUES).stream()),
-                numbers(paired(mine, of(other), Row::line, false).stream()), mine.stream().anyMatch(row -> !row.day().isEmpty()));
+        return new Shared(
+                other.id(),
+                numbers(mine.stream()),
+                numbers(paired(of(other), of(version), text, by == By.VALUES).stream()),
+                numbers(paired(mine, of(other), Row::line, false).stream()),
+                mine.stream().anyMatch(row -> !row.day().isEmpty()));
     }
 
     private void checkOwnRows(StoredVersionRows rows, Version version) throws IOException {
         for (boolean first : List.of(true, false)) {
-            assertThat(rows.repeatedKeys(version, first)).isEqualTo(numbers(of(version).stream()
-                    .filter(row -> !row.id().isEmpty() && of(version).stream().anyMatch(other ->
-                            other.id().equals(row.id()) && (first ? other.number() < row.number() : other.number() > row.number())))));
+            assertThat(rows.repeatedKeys(version, first))
+                    .isEqualTo(numbers(of(version).stream()
+                            .filter(row -> !row.id().isEmpty()
+                                    && of(version).stream()
+                                            .anyMatch(other -> other.id().equals(row.id())
+                                                    && (first
+                                                            ? other.number() < row.number()
+                                                            : other.number() > row.number())))));
         }
         Span april = new Span(LocalDateTime.of(2026, 4, 1, 0, 0), LocalDateTime.of(2026, 4, 2, 0, 0));
-        assertThat(rows.within(version, april)).isEqualTo(numbers(of(version).stream().filter(row -> row.month().equals("2026-04"))));
+        assertThat(rows.within(version, april))
+                .isEqualTo(
+                        numbers(of(version).stream().filter(row -> row.month().equals("2026-04"))));
     }
 
     private static void checkEffect(Effect effect, List<Row> before, List<Row> after) {
         List<String> expected = new ArrayList<>();
         for (String month : List.of("", "2026-03", "2026-04")) {
-            List<Row> gone = new ArrayList<>(before.stream().filter(row -> row.month().equals(month)).toList());
-            List<Row> fresh = new ArrayList<>(after.stream().filter(row -> row.month().equals(month)).toList());
+            List<Row> gone = new ArrayList<>(
+                    before.stream().filter(row -> row.month().equals(month)).toList());
+            List<Row> fresh = new ArrayList<>(
+                    after.stream().filter(row -> row.month().equals(month)).toList());
             gone.removeAll(paired(before, after, Row::line, true));
             fresh.removeAll(paired(after, before, Row::line, true));
             int changed = paired(fresh, gone, Row::id, true).size();
@@ -148,9 +184,14 @@ class RandomRowsTest {
                 expected.add(month + List.of(fresh.size() - changed, changed, gone.size() - changed) + cents);
             }
         }
-        assertThat(effect.slices()).map(slice -> slice.month() + List.of(slice.added(), slice.changed(), slice.removed())
-                        + new TreeMap<>(slice.totals().stream().collect(Collectors.toMap(
-                                Effect.Difference::unit, total -> total.amount().movePointRight(2).longValueExact()))))
+        assertThat(effect.slices())
+                .map(slice -> slice.month()
+                        + List.of(slice.added(), slice.changed(), slice.removed())
+                        + new TreeMap<>(slice.totals().stream()
+                                .collect(Collectors.toMap(
+                                        Effect.Difference::unit,
+                                        total ->
+                                                total.amount().movePointRight(2).longValueExact()))))
                 .isEqualTo(expected);
     }
 
@@ -164,7 +205,8 @@ class RandomRowsTest {
         for (int i = 0; i < 50_000; i++) {
             double power = Math.pow(10, random.nextInt(40) - 20);
             double value = i % 4 == 0 ? power + Math.ulp(power) * random.nextInt(-9, 9) : random.nextGaussian() * power;
-            assertThat(Digits.rounded(value)).isEqualTo(new BigDecimal(value).round(new MathContext(15)).doubleValue());
+            assertThat(Digits.rounded(value))
+                    .isEqualTo(new BigDecimal(value).round(new MathContext(15)).doubleValue());
         }
     }
 }

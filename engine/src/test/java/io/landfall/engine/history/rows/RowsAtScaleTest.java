@@ -1,12 +1,13 @@
 package io.landfall.engine.history.rows;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static io.landfall.engine.history.rows.StoredDataset.DATE;
+import static io.landfall.engine.history.rows.StoredDataset.DECIMAL;
 import static io.landfall.engine.history.rows.StoredDataset.HEADER;
 import static io.landfall.engine.history.rows.StoredDataset.INTEGER;
-import static io.landfall.engine.history.rows.StoredDataset.DECIMAL;
-import static io.landfall.engine.history.rows.StoredDataset.DATE;
 import static io.landfall.engine.history.rows.StoredDataset.KEY;
 import static io.landfall.engine.history.rows.StoredDataset.contract;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
@@ -74,10 +75,15 @@ class RowsAtScaleTest {
             for (LedgerEntry entry : entries) {
                 rows.arriving(entry, data.tables.summary(entry.file()));
                 Optional<Span> span = rows.span(Version.Stored.of(entry));
-                steps.add(new Step.Arrive(Version.of(entry, new Version.Facts("", span, Optional.empty(), Optional.empty())), Map.of()));
+                steps.add(new Step.Arrive(
+                        Version.of(entry, new Version.Facts("", span, Optional.empty(), Optional.empty())), Map.of()));
             }
-            Change change = new Decide(rules, rows).change(
-                    state, new Change.Cause(Change.Kind.ARRIVAL, entries.get(0).unit(), Instant.EPOCH, "", Message.NONE, 0), steps);
+            Change change = new Decide(rules, rows)
+                    .change(
+                            state,
+                            new Change.Cause(
+                                    Change.Kind.ARRIVAL, entries.get(0).unit(), Instant.EPOCH, "", Message.NONE, 0),
+                            steps);
             notes = rows.notes(change.versions().get(0));
             state.apply(change);
             rows.know(change.versions());
@@ -86,7 +92,12 @@ class RowsAtScaleTest {
         }
 
         void print(String what) {
-            System.out.printf(Locale.ROOT, "%s: %.1f s in a heap of %d MB%n", what, millis / 1e3, Runtime.getRuntime().maxMemory() >> 20);
+            System.out.printf(
+                    Locale.ROOT,
+                    "%s: %.1f s in a heap of %d MB%n",
+                    what,
+                    millis / 1e3,
+                    Runtime.getRuntime().maxMemory() >> 20);
         }
     }
 
@@ -115,9 +126,13 @@ class RowsAtScaleTest {
         dataset.send(List.of(lines(0, 15 * MILLION, id -> id + ",2026-03-01,EUR,1")));
         Version old = dataset.state.counting().get(0);
         FileRef again = new FileRef("sales", old.path(), 2, old.name());
-        Stream<String> edited = lines(-1, 15 * MILLION + 1, id -> id < 0 ? HEADER : id + ",2026-03-01,EUR," + (id % 1_000 == 0 ? 2 : 1));
+        Stream<String> edited = lines(
+                -1, 15 * MILLION + 1, id -> id < 0 ? HEADER : id + ",2026-03-01,EUR," + (id % 1_000 == 0 ? 2 : 1));
 
-        Effect effect = dataset.seal(List.of(data.tables.store(contract, UnitRef.of(again), Map.of(again, edited)).get(0).build()));
+        Effect effect = dataset.seal(List.of(data.tables
+                .store(contract, UnitRef.of(again), Map.of(again, edited))
+                .get(0)
+                .build()));
 
         dataset.print("15 million rows overwritten");
         assertThat(List.of(effect.added(), effect.changed(), effect.removed())).containsExactly(0L, 15_000L, 0L);
@@ -140,8 +155,11 @@ class RowsAtScaleTest {
     @ParameterizedTest
     @ValueSource(strings = {"no key", "growing keys", "random keys"})
     void sealsASmallFileIntoAHundredThousand(String keys) throws Exception {
-        DatasetContract contract = contract(INTEGER + (keys.equals("no key") ? "" : KEY), DATE, DECIMAL, "series: additions");
-        LongFunction<Stream<String>> file = number -> lines(number * SMALL_ROWS, SMALL_ROWS,
+        DatasetContract contract =
+                contract(INTEGER + (keys.equals("no key") ? "" : KEY), DATE, DECIMAL, "series: additions");
+        LongFunction<Stream<String>> file = number -> lines(
+                number * SMALL_ROWS,
+                SMALL_ROWS,
                 id -> (keys.equals("random keys") ? RowHashes.mix(id) >>> 8 : id) + ",2026-03-01,EUR,1");
         Growing few = new Growing(contract);
         Growing many = new Growing(contract);
@@ -157,7 +175,12 @@ class RowsAtScaleTest {
             millis[run % 2][run / 2] = dataset.millis;
         }
         Stream.of(millis).forEach(Arrays::sort);
-        System.out.printf(Locale.ROOT, "%s, median of a file: %.2f ms into 100, %.2f ms into 100,000%n", keys, millis[0][20], millis[1][20]);
+        System.out.printf(
+                Locale.ROOT,
+                "%s, median of a file: %.2f ms into 100, %.2f ms into 100,000%n",
+                keys,
+                millis[0][20],
+                millis[1][20]);
 
         assertThat(many.send(List.of(file.apply(54_321)))).isEqualTo(Effect.NONE);
     }

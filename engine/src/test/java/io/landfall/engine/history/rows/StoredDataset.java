@@ -88,13 +88,19 @@ final class StoredDataset {
         Map<FileRef, Stream<String>> lines = new LinkedHashMap<>();
         for (Stream<String> each : rows) {
             String name = "file-" + ++files + ".csv";
-            lines.put(new FileRef("sales", FileRef.idOf("sales", name), 1, name), Stream.concat(Stream.of(HEADER), each));
+            lines.put(
+                    new FileRef("sales", FileRef.idOf("sales", name), 1, name), Stream.concat(Stream.of(HEADER), each));
         }
         FileRef first = lines.keySet().iterator().next();
         Instant now = Instant.parse("2026-06-01T00:00:00Z").plusSeconds(files);
         List<LedgerEntry> stored = tables
-                .store(contract, rows.size() == 1 ? UnitRef.of(first) : new UnitRef("sales", "u" + first.fileId()), lines).stream()
-                .map(entry -> entry.version(1, now).time(LedgerEntry.SEALED, now).build())
+                .store(
+                        contract,
+                        rows.size() == 1 ? UnitRef.of(first) : new UnitRef("sales", "u" + first.fileId()),
+                        lines)
+                .stream()
+                .map(entry ->
+                        entry.version(1, now).time(LedgerEntry.SEALED, now).build())
                 .toList();
         tables.seal(stored);
         return stored;
@@ -107,7 +113,8 @@ final class StoredDataset {
     List<Version> add(DatasetContract contract, List<Stream<String>> rows) throws IOException {
         List<Version> added = new ArrayList<>();
         for (LedgerEntry entry : store(contract, rows)) {
-            Optional<Span> span = tables.summary(entry.file()).flatMap(summary -> summary.times().span());
+            Optional<Span> span = tables.summary(entry.file())
+                    .flatMap(summary -> summary.times().span());
             Version version = Version.of(entry, new Version.Facts("", span, Optional.empty(), Optional.empty()));
             entries.put(version.id(), entry);
             versions.put(version.id(), version);
@@ -121,7 +128,10 @@ final class StoredDataset {
     }
 
     Path part(Version version) {
-        return root.resolve(Objects.requireNonNull(entries.get(version.id())).parts(Part.Kind.CURATED).get(0).path());
+        return root.resolve(Objects.requireNonNull(entries.get(version.id()))
+                .parts(Part.Kind.CURATED)
+                .get(0)
+                .path());
     }
 
     void deleteParts() throws IOException {
@@ -140,8 +150,10 @@ final class StoredDataset {
     /** With the summaries that were taken while the files were stored. */
     StoredVersionRows warm(DatasetContract contract) {
         StoredVersionRows rows = cold(contract);
-        entries.values().forEach(entry -> rows.arriving(
-                entry, tables.summary(entry.file()).map(summary -> Json.read(Json.bytes(summary), RowSummary.class))));
+        entries.values()
+                .forEach(entry -> rows.arriving(
+                        entry,
+                        tables.summary(entry.file()).map(summary -> Json.read(Json.bytes(summary), RowSummary.class))));
         return rows;
     }
 }

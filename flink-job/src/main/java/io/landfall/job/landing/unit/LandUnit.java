@@ -153,22 +153,22 @@ public final class LandUnit {
                     copied.files().get(0).failure().map(Failure::reason).equals(Optional.of(AllInputs.GONE));
             // Landed twice at the same time, the second finds no content, but what the first has made of it.
             Optional<Manifest> meanwhile = isGone ? landedBefore(claim) : Optional.empty();
-            return meanwhile.isPresent() ? meanwhile.get() : commit(claim, contract, folder, copied);
+            return meanwhile.isPresent() ? meanwhile.get() : commit(claim, contract, copied);
         }
         inMemory.acquireUninterruptibly();
         try {
             RawCopies copied = copies.copy(claim, contract, folder);
             synchronized (manifests) { // several batches of arrivals may land the same unit
                 Optional<Manifest> meanwhile = landedBefore(claim);
-                return meanwhile.isPresent() ? meanwhile.get() : commit(claim, contract, folder, copied);
+                return meanwhile.isPresent() ? meanwhile.get() : commit(claim, contract, copied);
             }
         } finally {
             inMemory.release();
         }
     }
 
-    private Manifest commit(Claim claim, DatasetContract contract, String folder, RawCopies copied) throws IOException {
-        List<LandedFile> files = landed(claim, contract, folder, copied);
+    private Manifest commit(Claim claim, DatasetContract contract, RawCopies copied) throws IOException {
+        List<LandedFile> files = landed(claim, contract, copied);
         boolean hasKeys = !contract.fileRules().keys().isEmpty();
         List<Split> splits = PlanSplits.of(files, rangeBytes, contract.format(), hasKeys);
         Optional<SqlInputs> sql = contract.sql().isPresent()
@@ -200,8 +200,7 @@ public final class LandUnit {
     }
 
     /** Examines the files and keeps their copies. Only a file that goes on makes later ones with its content duplicates. */
-    private List<LandedFile> landed(Claim claim, DatasetContract contract, String folder, RawCopies copied)
-            throws IOException {
+    private List<LandedFile> landed(Claim claim, DatasetContract contract, RawCopies copied) throws IOException {
         Map<FileRef, ExaminedFile> early = new HashMap<>();
         for (CopiedFile file : contract.arrival().companions().isEmpty() ? List.<CopiedFile>of() : copied.files()) {
             early.put(

@@ -1,6 +1,5 @@
 package io.landfall.system.demo;
 
-import io.landfall.deployer.status.OpenFiles;
 import static io.landfall.system.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.settings.Setting;
+import io.landfall.deployer.status.OpenFiles;
 import io.landfall.system.LocalCluster;
 import io.landfall.system.SharedSystem;
 import io.landfall.system.demo.SeriesModel.Kind;
@@ -154,7 +154,9 @@ class RandomHistoriesIT {
 
         /** The ledger follows a command with further generations, and a file takes no command while one is open. */
         private void command(String... words) throws Exception {
-            await("an empty queue", () -> OpenFiles.of(cluster.system().webHdfs(), dataset).isEmpty());
+            await(
+                    "an empty queue",
+                    () -> OpenFiles.of(cluster.system().webHdfs(), dataset).isEmpty());
             succeed(cluster, words);
         }
 
