@@ -1,5 +1,6 @@
 package io.landfall.deployer;
 
+import java.util.stream.Stream;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.upgrade.UpgradeNotes;
@@ -107,6 +108,13 @@ public final class UpgradeGate {
         }
     }
 
+    private boolean lacksHistory(String dataset) throws IOException, InterruptedException {
+        return !dataset.equals(Layout.PROBE) && !dataset.equals(Layout.NO_DATASET)
+                && hdfs.modified(HistoryLayout.change(dataset, 1)).isEmpty()
+                && Stream.concat(hdfs.list(Layout.ledger(dataset)).stream(), hdfs.list(Layout.ledgerOfMany(dataset)).stream())
+                        .anyMatch(file -> file.name().endsWith(".jsonl"));
+    }
+
     private Optional<String> reason(String release, Instant now) throws IOException, InterruptedException {
         if (!releases.keepsHistory(release)) {
             return Optional.of(OLD_JOB);
@@ -121,6 +129,11 @@ public final class UpgradeGate {
         if (!(new ProbeFile(hdfs).look() instanceof ProbeFile.Outcome.Right)) {
             return Optional.of(
                     "the job has not passed the probe file yet; if that lasts, ./landfall redeploy shows why");
+        }
+        for (WebHdfs.Entry folder : hdfs.list(Layout.LEDGER)) {
+            if (lacksHistory(folder.name())) {
+                return Optional.of("the job has not taken over " + folder.name() + " yet; if that lasts, its log says why");
+            }
         }
         return proof.hasCheckpoint() ? Optional.empty() : Optional.of("the job has not completed a checkpoint yet");
     }

@@ -82,6 +82,14 @@ class UpgradeGateTest {
     }
 
     @Test
+    void waitsUntilEachDatasetHasAHistory() throws Exception {
+        hdfs.put(Layout.ledger(new UnitRef("sales", PROBE.id())), " ");
+        assertThat(reason("new", 1)).contains("has not taken over sales");
+        hdfs.put(HistoryLayout.change("sales", 1), " ");
+        assertThat(reason("new", 1)).isEmpty();
+    }
+
+    @Test
     void waitsForACheckpoint() throws Exception {
         hasCheckpoint = false;
         assertThat(reason("new", 1)).contains("checkpoint");

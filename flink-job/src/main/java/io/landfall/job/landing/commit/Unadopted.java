@@ -11,7 +11,6 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.Step;
 import java.io.IOException;
@@ -27,13 +26,12 @@ import java.util.TreeSet;
 /**
  * Ledger entries that no change has, as releases up to 1.1 write them.
  *
- * @param damaged the ledger files that can't be read; they are adopted at a start after their repair
  * @param kept entries that were sealed before this time have expired
  */
-record Unadopted(List<LedgerEntry> entries, List<String> damaged, Instant kept) {
+record Unadopted(List<LedgerEntry> entries, Instant kept) {
     private static final String SUFFIX = ".jsonl";
-    private static final int MAX_NAMED = 5;
 
+    /** Fails on a damaged entry: a history without it would drop its rows from every total. */
     static Unadopted find(Hdfs hdfs, String dataset, ChangeLog log) throws IOException {
         Instant kept = hdfs.ledger().keptSince(dataset);
         // The state forgets what has expired, and the ledger does not.
@@ -55,20 +53,16 @@ record Unadopted(List<LedgerEntry> entries, List<String> damaged, Instant kept) 
         units.removeIf(id -> !UnitRef.isOfMany(id) && isKnown(state, new UnitRef(dataset, id).file()));
         units.addAll(log.sealedOtherwise());
         List<LedgerEntry> entries = new ArrayList<>();
-        List<String> damaged = new ArrayList<>();
         for (String id : units) {
             UnitRef unit = new UnitRef(dataset, id);
-            List<LedgerEntry> read = Entries.unlessDamaged(hdfs, unit);
-            if (read.isEmpty()) {
-                damaged.add(Layout.ledger(unit));
-            }
+            List<LedgerEntry> read = hdfs.ledger().entries(unit).orElse(List.of());
             read.stream()
                     .filter(entry -> log.sealedOtherwise().contains(id)
                             || (!isKnown(state, entry.file())
                                     && !entry.sealedAt().isBefore(since)))
                     .forEach(entries::add);
         }
-        return new Unadopted(entries, damaged, kept);
+        return new Unadopted(entries, kept);
     }
 
     private static boolean isKnown(DatasetState state, FileRef file) {
@@ -108,7 +102,7 @@ record Unadopted(List<LedgerEntry> entries, List<String> damaged, Instant kept) 
                         .filter(version -> version.status() == Decision.Status.ACCEPTED)
                         .map(version -> new Step.Review(version.id(), Map.of()))
                         .toList();
-        Change compared = under.change(state, cause(), steps);
+        Change compared = under.change(state, Committed.cause(Change.Kind.ADOPTION, Instant.now()), steps);
         compared.before().stream()
                 .filter(old -> !versions.containsKey(old.id()))
                 .forEach(old -> before.put(old.id(), old));
@@ -125,14 +119,5 @@ record Unadopted(List<LedgerEntry> entries, List<String> damaged, Instant kept) 
                 compared.rows(),
                 List.copyOf(places.values()),
                 Effect.NONE);
-    }
-
-    private Change.Cause cause() {
-        Message reason = damaged.isEmpty()
-                ? Message.NONE
-                : Message.of("commit.damaged")
-                        .with("count", damaged.size())
-                        .with("paths", damaged.stream().limit(MAX_NAMED).toList());
-        return new Change.Cause(Change.Kind.ADOPTION, "", Instant.now(), "", reason, 0);
     }
 }

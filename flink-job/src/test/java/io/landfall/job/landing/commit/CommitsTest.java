@@ -262,6 +262,20 @@ class CommitsTest {
     }
 
     @Test
+    void adoptsNothingUntilADamagedEntryIsRestored() throws Exception {
+        sales.writeAsBefore(sales.entry("a", 1, ROWS));
+        String path = sales.writeAsBefore(sales.entry("b", 1, "4,1")).path();
+        byte[] copy = hdfs.readExisting(path);
+        hdfs.write(path, new byte[] {'{'});
+        CatchUp.one(hdfs, DATASET);
+        assertThat(hdfs.exists(HistoryLayout.change(DATASET, 1))).isFalse();
+
+        hdfs.write(path, copy);
+        int files = Commits.of(hdfs).read(DATASET, state -> state.counting().size());
+        assertThat(files).isEqualTo(2);
+    }
+
+    @Test
     void aDamagedChangeLetsFilesFailInsteadOfTheJob() throws Exception {
         sales.process().seal(sales.unit("a", 1, ROWS));
         hdfs.write(HistoryLayout.change(DATASET, 1), new byte[] {'{'});
