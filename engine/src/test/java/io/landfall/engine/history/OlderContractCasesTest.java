@@ -53,4 +53,13 @@ class OlderContractCasesTest {
         data.answer(data.put("a.csv", "1,1"), Answer.REFUSE);
         assertThat(data.counting()).containsExactly("1,3", "2,3");
     }
+
+    @Test
+    void comparesAPlainEditOnlyForItsEffect(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "id,amount", "duplicates: store");
+        data.put("a.csv", "1,1", "2,1");
+        data.put("a.csv", "1,1", "2,5");
+        assertThat(data.calls).contains("effect").doesNotContain("compare", "find");
+        assertThat(data.counting()).containsExactly("1,1", "2,5");
+    }
 }

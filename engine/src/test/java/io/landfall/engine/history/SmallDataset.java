@@ -15,10 +15,12 @@ import io.landfall.engine.date.FileDates;
 import io.landfall.engine.history.rows.StoredTables;
 import io.landfall.engine.history.rows.StoredVersionRows;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,9 @@ import java.util.stream.Stream;
 final class SmallDataset {
     final DatasetState state = new DatasetState();
     final Map<Doubt.Topic, Doubt.Answer> lasting = new HashMap<>();
+    /** What the last change asked of the stored rows. */
+    final List<String> calls = new ArrayList<>();
+
     Instant clock = Instant.parse("2026-06-01T00:00:00Z");
     private final Path root;
     private final StoredTables tables;
@@ -114,7 +119,13 @@ final class SmallDataset {
     void commit(Step step) throws Exception {
         StoredVersionRows rows = new StoredVersionRows(tables.hdfs(), rules);
         rows.know(state.versions());
-        state.apply(new Decide(rules, rows)
+        calls.clear();
+        VersionRows watched = (VersionRows) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {VersionRows.class}, (proxy, method, arguments) -> {
+                    calls.add(method.getName());
+                    return method.invoke(rows, arguments);
+                });
+        state.apply(new Decide(rules, watched)
                 .change(state, new Change.Cause(Change.Kind.ARRIVAL, "", clock, "", Message.NONE, 0), List.of(step)));
     }
 

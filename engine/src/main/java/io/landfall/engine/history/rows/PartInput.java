@@ -42,7 +42,8 @@ final class PartInput implements InputFile {
         }
     }
 
-    private <T> T fetch(Reading<T> call) throws IOException {
+    /** Runs a call to HDFS. */
+    <T> T fetch(Reading<T> call) throws IOException {
         try {
             return call.run();
         } catch (FileNotFoundException | ChecksumException e) {

@@ -11,6 +11,7 @@ import static io.landfall.engine.history.rows.StoredDataset.contract;
 import static io.landfall.engine.history.rows.StoredDataset.read;
 import static io.landfall.engine.history.rows.StoredDataset.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.Decision;
@@ -25,6 +26,7 @@ import io.landfall.engine.history.VersionRows.Selection;
 import io.landfall.engine.history.VersionRows.Shared;
 import io.landfall.engine.storage.FileResult;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.hadoop.hdfs.BlockMissingException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -283,5 +286,16 @@ class StoredVersionRowsTest {
 
         assertThat(old.followedBy(next).summary()).isEmpty();
         assertThat(next.followedBy(next).summary().map(RowSummary::rows)).contains(2L);
+    }
+
+    @Test
+    void takesAMissingBlockAsAnOutage() {
+        PartInput input = new PartInput(data.tables.hdfs(), "part");
+        IOException missing = new BlockMissingException("part", "no DataNode has it", 0);
+        assertThatThrownBy(() -> input.decode(() -> input.fetch(() -> {
+                    throw missing;
+                })))
+                .isInstanceOf(UncheckedIOException.class)
+                .hasCause(missing);
     }
 }
