@@ -26,7 +26,7 @@
   <p class="back"><a href="/">${texts.get("files")}</a></p>
   <h1><bdi>${file.file().name()}</bdi></h1>
   <p class="${file.state()}"><span class="state">${file.label(texts)}</span> ${file.dataset()}@if(!file.sender().isEmpty()) · <bdi>${file.sender()}</bdi>@endif@if(file.bytes() > 0) · ${texts.bytes(file.bytes())}@endif</p>
-  <div class="marks">@template.marks(texts = texts, file = file)</div>
+  <div class="file-marks">@template.marks(texts = texts, file = file)</div>
   @if(asked.isPresent())
     @template.question(texts = texts, asked = asked.get())
     @if(sharing > 1)

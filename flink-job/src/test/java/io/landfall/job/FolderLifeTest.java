@@ -189,7 +189,9 @@ class FolderLifeTest {
     @WithAndWithoutSeries
     void theSecondHalfOfAMonthDoesNotRemoveTheFirst(boolean series) throws Exception {
         SalesFolder sales = new SalesFolder(job, series ? ADDITIONS : DELIVERY)
-                .edit("schema:", "slaProperties: [{property: frequency, value: 1, unit: month}]\nschema:");
+                .edit(
+                        "schema:",
+                        "slaProperties: [{property: frequency, value: 1, unit: month}, {property: timeOfAvailability, value: '09:00'}]\nschema:");
         sales.send("a.csv", rows(3, 1, 15, 10));
         sales.send("b.csv", rows(3, 16, 31, 1));
         if (!series) {

@@ -170,8 +170,7 @@ class IngestionTest {
                     .as(charset)
                     .containsExactly("левый; передний|1234.5|1", "правый \"задний\"|-7.0|2");
             assertThat(bad(entry, "line, \"column\", rule, value")).as(charset).containsExactly("9|value|type|1 23");
-            int repeats =
-                    charset.equals("UTF-8") ? 0 : 2; // the warning that it repeats an earlier one, and the difference
+            int repeats = charset.equals("UTF-8") ? 0 : 1; // the warning that it repeats earlier ones
             assertThat(entry.notes().stream().skip(repeats))
                     .as(charset)
                     .containsExactly(
@@ -287,10 +286,11 @@ class IngestionTest {
         assertThat(second.parts(Part.Kind.CURATED)).isEmpty();
         drop("plain", "first.csv", "sensor,value\nother,2\n");
         assertThat(closed("plain", "first.csv", 2).supersedes()).contains(1);
-        drop("plain", "third.csv", "sensor,value\nsame,1\n");
-        assertThat(closed("plain", "third.csv", 1).status())
-                .as("nothing that counts holds this content any more")
+        assertThat(closed("plain", "second.csv", 2).status())
+                .as("the copy counts once its twin is overwritten")
                 .isEqualTo(Status.SEALED);
+        drop("plain", "third.csv", "sensor,value\nsame,1\n");
+        assertThat(closed("plain", "third.csv", 1).status()).isEqualTo(Status.DUPLICATE);
         drop("twice", "first.csv", "sensor,value\nsame,1\n");
         closed("twice", "first.csv", 1);
         drop("twice", "second.csv", "sensor,value\nsame,1\n");

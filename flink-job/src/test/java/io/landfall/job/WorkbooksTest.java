@@ -141,7 +141,7 @@ class WorkbooksTest {
         assertThat(rows(book)).hasSize(1);
 
         new EraseCopies(hdfs).erase(text);
-        assertRepeats(drop("twice", "w2.csv", csv("W,1")), "w.xlsx");
+        assertRepeats(drop("twice", "w2.csv", csv("W,1.0")), "w.xlsx");
     }
 
     @Test

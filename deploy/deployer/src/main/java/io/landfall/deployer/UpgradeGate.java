@@ -1,6 +1,5 @@
 package io.landfall.deployer;
 
-import java.util.stream.Stream;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.upgrade.UpgradeNotes;
@@ -13,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -109,9 +109,12 @@ public final class UpgradeGate {
     }
 
     private boolean lacksHistory(String dataset) throws IOException, InterruptedException {
-        return !dataset.equals(Layout.PROBE) && !dataset.equals(Layout.NO_DATASET)
+        return !dataset.equals(Layout.PROBE)
+                && !dataset.equals(Layout.NO_DATASET)
                 && hdfs.modified(HistoryLayout.change(dataset, 1)).isEmpty()
-                && Stream.concat(hdfs.list(Layout.ledger(dataset)).stream(), hdfs.list(Layout.ledgerOfMany(dataset)).stream())
+                && Stream.concat(
+                                hdfs.list(Layout.ledger(dataset)).stream(),
+                                hdfs.list(Layout.ledgerOfMany(dataset)).stream())
                         .anyMatch(file -> file.name().endsWith(".jsonl"));
     }
 
@@ -132,7 +135,8 @@ public final class UpgradeGate {
         }
         for (WebHdfs.Entry folder : hdfs.list(Layout.LEDGER)) {
             if (lacksHistory(folder.name())) {
-                return Optional.of("the job has not taken over " + folder.name() + " yet; if that lasts, its log says why");
+                return Optional.of(
+                        "the job has not taken over " + folder.name() + " yet; if that lasts, its log says why");
             }
         }
         return proof.hasCheckpoint() ? Optional.empty() : Optional.of("the job has not completed a checkpoint yet");

@@ -161,8 +161,9 @@ final class Displacement {
     private RowSet byTime(Version later, Version earlier) throws IOException {
         if (Links.is(Doubt.Answer.ADD, later, earlier)) {
             // In a complete series the answer was about the first day, unless the two have no row in common.
-boolean isRelated = rules.isComplete() && !rows.compare(later, earlier, rules.pairs()).mine().isEmpty();
-return isRelated ? afterFirstDay(later, earlier) : RowSet.NONE;
+            boolean isRelated = rules.isComplete()
+                    && !rows.compare(later, earlier, rules.pairs()).mine().isEmpty();
+            return isRelated ? afterFirstDay(later, earlier) : RowSet.NONE;
         }
         boolean updates = Links.is(Doubt.Answer.UPDATE, later, earlier);
         if (rules.is(SeriesRules.Kind.SNAPSHOTS) || later.facts().span().isEmpty()) {

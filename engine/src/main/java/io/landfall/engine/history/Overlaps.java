@@ -52,10 +52,13 @@ final class Overlaps {
         Version later = rules.isLater(version, other) ? version : other;
         Version earlier = rules.isLater(version, other) ? other : version;
         long had = earlier.stored().rows();
-if (version.sender().isEmpty() && rules.contract().senders().all().size() > 1 && !version.path().equals(other.path())
- && !bothCount && 2 * rows.compare(later, earlier, rules.pairs()).equal().size() <= had) {
- return Optional.of(Answer.ADD); // they may be of two senders
-}
+        if (version.sender().isEmpty()
+                && rules.contract().senders().all().size() > 1
+                && !version.path().equals(other.path())
+                && !bothCount
+                && 2 * rows.compare(later, earlier, rules.pairs()).equal().size() <= had) {
+            return Optional.of(Answer.ADD); // they may be of two senders
+        }
         if (rules.is(SeriesRules.Kind.SNAPSHOTS)) {
             return otherItems(later, earlier, later.id().equals(version.id()));
         }
@@ -66,9 +69,11 @@ if (version.sender().isEmpty() && rules.contract().senders().all().size() > 1 &&
         }
         Span span = later.facts().span().get();
         Span before = earlier.facts().span().orElseThrow();
-        if (rules.isComplete() && emptiesMost(later, earlier, span, before)) { return Optional.of(Answer.REFUSE); }
-boolean asks;
-if (rules.isComplete()) {
+        if (rules.isComplete() && emptiesMost(later, earlier, span, before)) {
+            return Optional.of(Answer.REFUSE);
+        }
+        boolean asks;
+        if (rules.isComplete()) {
             asks = bothCount && rules.key().isEmpty() && differOnFirstDay(pending, later, earlier, span);
         } else {
             asks = span.covers(before)
@@ -79,12 +84,14 @@ if (rules.isComplete()) {
     }
 
     /** One mistyped date widens a span over days that the file is not about. */
-private boolean emptiesMost(Version later, Version earlier, Span span, Span before) throws IOException {
- long removed = rows.within(earlier, span).minus(rows.within(earlier, new Span(span.first(), span.first()).wholeDays())).size();
- return removed > 1 && removed > 2 * rows.within(later, before).size();
-}
+    private boolean emptiesMost(Version later, Version earlier, Span span, Span before) throws IOException {
+        long removed = rows.within(earlier, span)
+                .minus(rows.within(earlier, new Span(span.first(), span.first()).wholeDays()))
+                .size();
+        return removed > 1 && removed > 2 * rows.within(later, before).size();
+    }
 
-/** Without a key an update ends only equal rows, so an item with other figures would count twice. */
+    /** Without a key an update ends only equal rows, so an item with other figures would count twice. */
     private Optional<Answer> otherItems(Version later, Version earlier, boolean asksLater) throws IOException {
         long kept = succession.kept(later, earlier);
         if (!Succession.isClearlyFewer(kept, earlier.stored().rows())) {

@@ -37,23 +37,25 @@ class SeriesCasesTest {
 
     @Test
     void asksBeforeAMistypedDateEmptiesEarlierDays(@TempDir Path root) throws Exception {
-SmallDataset data = new SmallDataset(root, "day,amount", "series: {kind: overlapping, complete: true}");
-data.put("a.csv", "2026-01-01,1", "2026-01-02,2");
-assertThat(data.advice(data.put("b.csv", "2025-03-01,3", "2026-03-02,4"))).isEqualTo(Answer.REFUSE);
-assertThat(data.counting()).containsExactly("2026-01-01,1", "2026-01-02,2");
-}
+        SmallDataset data = new SmallDataset(root, "day,amount", "series: {kind: overlapping, complete: true}");
+        data.put("a.csv", "2026-01-01,1", "2026-01-02,2");
+        assertThat(data.advice(data.put("b.csv", "2025-03-01,3", "2026-03-02,4")))
+                .isEqualTo(Answer.REFUSE);
+        assertThat(data.counting()).containsExactly("2026-01-01,1", "2026-01-02,2");
+    }
 
-@Test
-void asksBeforeAFileOfAnUnknownSenderReplacesOtherRows(@TempDir Path root) throws Exception {
-SmallDataset data = new SmallDataset(root, "day,amount", "series: cumulative", "senders: [{name: North}, {name: South}]");
-data.put("a.csv", "2026-01-01,1");
-String second = data.put("b.csv", "2026-01-01,7");
-data.answer(second, data.advice(second));
-assertThat(data.counting()).containsExactly("2026-01-01,1", "2026-01-01,7");
-}
+    @Test
+    void asksBeforeAFileOfAnUnknownSenderReplacesOtherRows(@TempDir Path root) throws Exception {
+        SmallDataset data =
+                new SmallDataset(root, "day,amount", "series: cumulative", "senders: [{name: North}, {name: South}]");
+        data.put("a.csv", "2026-01-01,1");
+        String second = data.put("b.csv", "2026-01-01,7");
+        data.answer(second, data.advice(second));
+        assertThat(data.counting()).containsExactly("2026-01-01,1", "2026-01-01,7");
+    }
 
-@Test
-void asksAboutOtherItemsThatLookAlike(@TempDir Path root) throws Exception {
+    @Test
+    void asksAboutOtherItemsThatLookAlike(@TempDir Path root) throws Exception {
         SmallDataset data = new SmallDataset(root, "day,store,kind,item,amount", "series: snapshots");
         data.put("a.csv", "2026-03-01,main,tool,saw,1");
         assertThat(data.advice(data.put("b.csv", "2026-03-01,main,tool,axe,2"))).isEqualTo(Answer.ADD);

@@ -54,7 +54,9 @@ class FormQueriesTest {
         assertRefused("broken", "letter/broken.sql:2: ", "`idd`");
         assertRefused("torn", "letter/torn.sql:", "yntax error");
         assertRefused(
-                "lost", "the form letter has no query elsewhere.sql", "there are broken, lost, torn, rows, snapshots, readings");
+                "lost",
+                "the form letter has no query elsewhere.sql",
+                "there are broken, lost, torn, rows, snapshots, readings");
     }
 
     @Test

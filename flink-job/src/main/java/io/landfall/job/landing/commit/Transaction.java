@@ -153,8 +153,7 @@ final class Transaction {
                 }
             }
             if (hdfs.exists(MigratedUnits.marker(unit))) {
-                writer.adopt(
-                        new Unadopted(closed.entries(), Instant.EPOCH), Map.of(unit.id(), closed.entries()));
+                writer.adopt(new Unadopted(closed.entries(), Instant.EPOCH), Map.of(unit.id(), closed.entries()));
                 continue;
             }
             UnitSteps.Decided decided = new UnitSteps(hdfs, under, writer.log().state()).decide(closed);

@@ -103,8 +103,13 @@ public final class KnownFiles {
     public Optional<Version> accepted(String dataset, String path, Optional<Long> generation) throws IOException {
         Optional<LedgerEntry> seen = entry(dataset, path, generation.orElse(0L));
         Optional<Version> named = seen.isEmpty() ? Optional.empty() : versionOf(seen.get());
-if (named.filter(version -> version.status() == Decision.Status.ACCEPTED).isPresent()) { return named; }
-return of(dataset, path).flatMap(KnownFile::current).filter(current -> named.isEmpty() || named.get().sender().equals(current.sender()));
+        if (named.filter(version -> version.status() == Decision.Status.ACCEPTED)
+                .isPresent()) {
+            return named;
+        }
+        return of(dataset, path)
+                .flatMap(KnownFile::current)
+                .filter(current -> named.isEmpty() || named.get().sender().equals(current.sender()));
     }
 
     /** The entry whose rejected rows can be corrected: the newest if it failed for their number, or else that of an accepted version. */

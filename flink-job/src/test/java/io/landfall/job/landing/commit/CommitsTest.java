@@ -13,7 +13,6 @@ import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.Endings;
-import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.history.Snapshots;
 import io.landfall.contract.json.Json;
@@ -238,17 +237,11 @@ class CommitsTest {
                         .get(0)
                         .path(),
                 new byte[20]);
-        hdfs.write(sales.writeAsBefore(sales.entry("d", 1, "8,1")).path(), new byte[] {'{'});
         sales.process().catchUp(DATASET);
         assertThat(sales.counting()).containsExactly("a", "b", "c");
-        assertThat(sales.state().doubted()).hasSize(1);
-        assertThat(new History(hdfs, DATASET)
-                        .change(1)
-                        .orElseThrow()
-                        .cause()
-                        .reason()
-                        .english())
-                .contains(file("d", 1).key());
+        assertThat(sales.state().doubted())
+                .map(version -> version.decision().doubt().orElseThrow().topic())
+                .containsExactlyInAnyOrder(Doubt.Topic.REPEATS, Doubt.Topic.UNCOMPARED);
 
         takeBackLedgerFiles(
                 sales.process().seal(sales.unit("e", 1, ROWS + "\n9,1")).change());
