@@ -1,7 +1,7 @@
 @import io.landfall.bot.contracts.EditorForm
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.edit.Attribute
-@import io.landfall.contract.internal.series.SeriesDefaults
+@import io.landfall.contract.internal.preset.SeriesDefaults
 @import io.landfall.contract.internal.series.SeriesRules
 @import io.landfall.contract.internal.series.SeriesWords
 @param Texts texts

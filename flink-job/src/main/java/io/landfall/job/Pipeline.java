@@ -11,7 +11,7 @@ import io.landfall.job.contracts.ProposeContracts;
 import io.landfall.job.control.CommandExecution;
 import io.landfall.job.event.JsonTypeInformation;
 import io.landfall.job.landing.Claim;
-import io.landfall.job.landing.claim.Claims;
+import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.claim.Landing;
 import io.landfall.job.landing.unit.LandClaims;
 import io.landfall.job.preprocessing.PreprocessRows;

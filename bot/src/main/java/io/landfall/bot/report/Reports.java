@@ -10,7 +10,7 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Document;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.StageEvent;
-import io.landfall.contract.internal.history.Endings;
+import io.landfall.contract.internal.event.Endings;
 import io.landfall.contract.internal.total.Outdating;
 import io.landfall.contract.internal.total.ReportBasis;
 import io.landfall.contract.json.Json;

@@ -1,6 +1,6 @@
 package io.landfall.contract.answer;
 
-import io.landfall.contract.internal.answer.LastingDoubts;
+import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
@@ -107,7 +107,7 @@ public record LastingAnswers(List<Lasting> answers) {
         return answers.stream()
                 .filter(answer -> answer.alias().isEmpty()
                         && !answer.addsPattern()
-                        && !LastingDoubts.isDoubt(answer.question())
+                        && !answer.question().startsWith(Doubt.LASTING)
                         && (answer.sender().isPresent() || answer.folder().equals(folderOf(name))))
                 .collect(Collectors.toMap(Lasting::key, Lasting::choice));
     }

@@ -1,6 +1,6 @@
 package io.landfall.contract.dataset;
 
-import io.landfall.contract.internal.total.Summaries;
+import io.landfall.contract.internal.summary.Summaries;
 import java.util.List;
 import java.util.Optional;
 

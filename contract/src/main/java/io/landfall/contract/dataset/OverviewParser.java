@@ -1,7 +1,7 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
-import io.landfall.contract.internal.total.Summaries;
+import io.landfall.contract.internal.summary.Summaries;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -8,7 +8,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.InvalidEditException;
-import io.landfall.contract.internal.series.NewProperties;
+import io.landfall.contract.internal.preset.NewProperties;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;

@@ -2,7 +2,7 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.series.SeriesDefaults;
+import io.landfall.contract.internal.preset.SeriesDefaults;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.inspection.InspectContent;

@@ -3,7 +3,7 @@ package io.landfall.job.contracts;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edits;
-import io.landfall.contract.internal.series.NewProperties;
+import io.landfall.contract.internal.preset.NewProperties;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.draft.ChosenAnswers;

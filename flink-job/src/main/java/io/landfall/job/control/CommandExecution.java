@@ -5,7 +5,7 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.job.blocking.BlockingWork;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
-import io.landfall.job.landing.claim.Claims;
+import io.landfall.job.landing.Claims;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ExecutorService;

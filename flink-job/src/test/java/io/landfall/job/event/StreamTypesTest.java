@@ -23,7 +23,7 @@ import io.landfall.job.arrival.ArrivalNotice;
 import io.landfall.job.arrival.InboxSplit;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.ClaimedFile;
-import io.landfall.job.landing.claim.Claims;
+import io.landfall.job.landing.Claims;
 import io.landfall.job.parsing.ByReferenceTypeInfo;
 import io.landfall.job.parsing.QueueState;
 import io.landfall.job.parsing.RangeSplit;

@@ -11,7 +11,7 @@ import io.landfall.contract.event.EventData.FileWithdrawn;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.ReportField;
 import io.landfall.contract.event.StageEvent;
-import io.landfall.contract.internal.history.Endings;
+import io.landfall.contract.internal.event.Endings;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.FileWithdrawn;
 import io.landfall.contract.event.StageEvent;
-import io.landfall.contract.internal.history.Endings;
+import io.landfall.contract.internal.event.Endings;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.report.job.ReportScope;

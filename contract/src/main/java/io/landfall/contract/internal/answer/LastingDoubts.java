@@ -10,17 +10,16 @@ import java.util.stream.Stream;
 
 /** Keeps answers to doubts among the {@link LastingAnswers}: one for each topic and sender, or folder if the sender is unknown. */
 public final class LastingDoubts {
-    private static final String PREFIX = "doubt:";
 
     private LastingDoubts() {}
 
     /** What stands for the id of a question in a lasting answer, such as {@code doubt:name-reused}. */
     public static String question(Doubt.Topic topic) {
-        return PREFIX + topic.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return Doubt.LASTING + topic.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     public static boolean isDoubt(String question) {
-        return question.startsWith(PREFIX);
+        return question.startsWith(Doubt.LASTING);
     }
 
     /**

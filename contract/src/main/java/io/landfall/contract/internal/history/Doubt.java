@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  */
 public record Doubt(
         Topic topic, String scope, Message text, List<String> others, boolean foreign, List<Option> options) {
+    /** Begins what stands for the question in an answer that holds from now on. */
+    public static final String LASTING = "doubt:";
+
     /** Copies the lists. */
     public Doubt {
         others = List.copyOf(others);

@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.summary.Summaries;
 import io.landfall.contract.schedule.DeliveryRules;
 import io.landfall.contract.total.UnitColumns;
 import java.time.LocalDate;

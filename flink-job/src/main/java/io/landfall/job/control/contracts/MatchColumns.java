@@ -20,7 +20,7 @@ import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.commit.Commits;
-import io.landfall.job.landing.version.KnownFiles;
+import io.landfall.job.landing.commit.KnownFiles;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Map;

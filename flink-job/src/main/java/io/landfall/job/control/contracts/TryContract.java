@@ -21,7 +21,7 @@ import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.commit.Commits;
-import io.landfall.job.landing.version.OutdatedRows;
+import io.landfall.job.landing.commit.OutdatedRows;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;

@@ -17,7 +17,7 @@ import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.correction.ExportRejects;
-import io.landfall.job.landing.version.KnownFiles;
+import io.landfall.job.landing.commit.KnownFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

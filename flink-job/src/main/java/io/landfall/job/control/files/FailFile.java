@@ -17,7 +17,7 @@ import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.event.LedgerEvents;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.commit.CatchUp;
-import io.landfall.job.landing.history.FailUnit;
+import io.landfall.job.landing.commit.FailUnit;
 import io.landfall.job.landing.history.FileHistory;
 import java.io.IOException;
 import java.time.Clock;

@@ -14,8 +14,8 @@ import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
+import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.claim.ClaimCollected;
-import io.landfall.job.landing.claim.Claims;
 import java.io.IOException;
 import java.util.List;
 

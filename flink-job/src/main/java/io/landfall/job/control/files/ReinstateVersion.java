@@ -15,7 +15,7 @@ import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.OrderedChanges;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.commit.Committed;
-import io.landfall.job.landing.version.KnownFiles;
+import io.landfall.job.landing.commit.KnownFiles;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
-import io.landfall.job.landing.version.KnownFiles;
+import io.landfall.job.landing.commit.KnownFiles;
 import java.io.IOException;
 
 /** {@code sample}: writes the first stored rows of a file where the web page reads them. */

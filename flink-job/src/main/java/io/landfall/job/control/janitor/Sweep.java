@@ -5,7 +5,7 @@ import io.landfall.contract.message.Phrases;
 import io.landfall.engine.hdfs.Hdfs.Child;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Words;
-import io.landfall.job.landing.claim.Claims;
+import io.landfall.job.landing.Claims;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.message.Message;
 import io.landfall.job.landing.Claim;
-import io.landfall.job.landing.claim.Claims;
+import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.commit.Committed;
 import java.util.List;
 import java.util.stream.Stream;

@@ -8,6 +8,7 @@ import io.landfall.job.arrival.ArrivalNotice;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.arrival.FormUnits;
 import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.Claims;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

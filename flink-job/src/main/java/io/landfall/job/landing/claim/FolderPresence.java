@@ -17,6 +17,7 @@ import io.landfall.engine.history.Step;
 import io.landfall.job.arrival.AbsentFiles;
 import io.landfall.job.arrival.ArrivalNotice.FolderListed;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
+import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.commit.Commits;
 import io.landfall.job.landing.commit.Committed;

@@ -20,6 +20,7 @@ import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.ClaimedFile;
+import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.commit.CatchUp;
 import io.landfall.job.landing.copy.ClearInbox;
 import io.landfall.job.landing.copy.CopyEarly;

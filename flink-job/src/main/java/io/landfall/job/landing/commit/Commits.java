@@ -9,7 +9,6 @@ import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.history.Step;
 import io.landfall.job.landing.Claim;
-import io.landfall.job.landing.version.OutdatedRows;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.message.Message;
 import io.landfall.job.landing.Claim;
-import io.landfall.job.landing.claim.Claims;
+import io.landfall.job.landing.Claims;
 import java.time.Instant;
 import java.util.List;
 

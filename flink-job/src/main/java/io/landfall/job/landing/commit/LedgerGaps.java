@@ -1,8 +1,8 @@
 package io.landfall.job.landing.commit;
 
+import io.landfall.contract.internal.event.Endings;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
-import io.landfall.contract.internal.history.Endings;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;

@@ -17,7 +17,6 @@ import io.landfall.engine.history.Step;
 import io.landfall.job.event.LedgerEvents;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.history.FileHistory;
-import io.landfall.job.landing.history.WriteLedger;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayDeque;

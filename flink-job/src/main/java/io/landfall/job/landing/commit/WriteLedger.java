@@ -1,4 +1,4 @@
-package io.landfall.job.landing.history;
+package io.landfall.job.landing.commit;
 
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.Layout;
@@ -9,10 +9,8 @@ import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.rows.RowSummary;
 import io.landfall.job.event.LedgerEvents;
 import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.LostFile;
-import io.landfall.job.landing.claim.Claims;
-import io.landfall.job.landing.commit.ClosedUnit;
-import io.landfall.job.landing.commit.Commits;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

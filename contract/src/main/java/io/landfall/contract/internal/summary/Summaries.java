@@ -1,4 +1,4 @@
-package io.landfall.contract.internal.total;
+package io.landfall.contract.internal.summary;
 
 import java.util.List;
 import java.util.Map;

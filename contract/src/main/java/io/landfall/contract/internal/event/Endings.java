@@ -1,4 +1,4 @@
-package io.landfall.contract.internal.history;
+package io.landfall.contract.internal.event;
 
 import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.event.EventData.FileWithdrawn;

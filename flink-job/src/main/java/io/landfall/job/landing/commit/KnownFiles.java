@@ -1,4 +1,4 @@
-package io.landfall.job.landing.version;
+package io.landfall.job.landing.commit;
 
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Version;
@@ -7,7 +7,6 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.job.landing.commit.Commits;
 import io.landfall.job.landing.history.FileHistory;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,8 @@
-package io.landfall.contract.internal.series;
+package io.landfall.contract.internal.preset;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PublishRules;
+import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.sender.Senders;
 import java.util.ArrayList;
 import java.util.List;

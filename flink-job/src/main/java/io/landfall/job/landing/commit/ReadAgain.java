@@ -1,4 +1,4 @@
-package io.landfall.job.landing.version;
+package io.landfall.job.landing.commit;
 
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Place;
@@ -11,10 +11,9 @@ import io.landfall.contract.sender.Senders;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.CommandLog;
-import io.landfall.job.landing.claim.ReprocessFile;
-import io.landfall.job.landing.claim.ReprocessFile.NotPossibleException;
-import io.landfall.job.landing.claim.ReprocessFile.Terms;
-import io.landfall.job.landing.commit.Commits;
+import io.landfall.job.landing.history.ReprocessFile;
+import io.landfall.job.landing.history.ReprocessFile.NotPossibleException;
+import io.landfall.job.landing.history.ReprocessFile.Terms;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.landfall.job.landing.version;
+package io.landfall.job.landing.commit;
 
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;

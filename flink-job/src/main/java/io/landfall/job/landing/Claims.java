@@ -1,7 +1,6 @@
-package io.landfall.job.landing.claim;
+package io.landfall.job.landing;
 
 import io.landfall.contract.event.StageEvent;
-import io.landfall.job.landing.Claim;
 import java.util.List;
 
 /**

@@ -1,4 +1,4 @@
-package io.landfall.job.landing.claim;
+package io.landfall.job.landing.history;
 
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Version;
@@ -18,8 +18,6 @@ import io.landfall.job.landing.Claim.Reprocess;
 import io.landfall.job.landing.ClaimedFile;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.LostFile;
-import io.landfall.job.landing.history.FileHistory;
-import io.landfall.job.landing.history.Reservations;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

@@ -1,4 +1,4 @@
-package io.landfall.job.landing.version;
+package io.landfall.job.landing.commit;
 
 import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.dataset.Column;
@@ -14,9 +14,8 @@ import io.landfall.contract.ledger.RawCopy;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.job.landing.Claim;
-import io.landfall.job.landing.claim.ReprocessFile.NotPossibleException;
-import io.landfall.job.landing.claim.ReprocessFile.Terms;
-import io.landfall.job.landing.commit.Commits;
+import io.landfall.job.landing.history.ReprocessFile.NotPossibleException;
+import io.landfall.job.landing.history.ReprocessFile.Terms;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,9 @@
-package io.landfall.contract.internal.series;
+package io.landfall.contract.internal.preset;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.History;
-import io.landfall.contract.internal.total.Summaries;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.summary.Summaries;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import java.io.IOException;

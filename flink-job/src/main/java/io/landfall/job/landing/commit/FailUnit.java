@@ -1,4 +1,4 @@
-package io.landfall.job.landing.history;
+package io.landfall.job.landing.commit;
 
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;

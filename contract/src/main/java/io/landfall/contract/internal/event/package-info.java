@@ -1,0 +1,5 @@
+/** What released events mean for a history. Internal: these types may change in any release. */
+@NullMarked
+package io.landfall.contract.internal.event;
+
+import org.jspecify.annotations.NullMarked;
