@@ -74,7 +74,12 @@ final class Comparisons {
         if (by == By.VALUES) {
             known.put(
                     new Subject(other, version, by),
-                    new Shared(version.id(), shared.theirs(), shared.mine(), shared.theirs(), shared.dated()),
+                    new Shared(
+                            version.id(),
+                            /* mine= */ shared.theirs(),
+                            /* theirs= */ shared.mine(),
+                            /* equal= */ shared.theirs(),
+                            shared.dated()),
                     bytes);
         }
     }
