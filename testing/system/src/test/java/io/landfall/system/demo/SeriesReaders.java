@@ -80,7 +80,7 @@ record SeriesReaders(LocalCluster cluster, String dataset, SeriesModel model) {
                 FileSystem report =
                         FileSystems.newFileSystem(documents.iterator().next())) {
             String text = Files.readString(report.getPath("word/document.xml")).replaceAll("(<[^>]*>)+", "|");
-            assertThat(text).containsPattern("\\|All together\\|(\\d+\\|)?" + total(model.rows()));
+            assertThat(text).containsPattern("\\|Total\\|\\d+\\|" + total(model.rows()));
             model.byMonth()
                     .forEach((month, rows) -> assertThat(text)
                             .containsPattern(DateTimeFormatter.ofPattern("MMMM uuuu", Locale.ENGLISH)

@@ -191,7 +191,7 @@ class WholeWayIT {
         drop(
                 "climate-hourly",
                 "normals-after.csv",
-                "date,pressure,temperature,wind\n2010-01-01T01:00:00,1016.6,4.0,3.8\n");
+                "date,pressure,temperature,wind\n2011-01-01T01:00:00,1016.6,4.0,3.8\n");
         LedgerEntry entry = awaitEntry("climate-hourly", "normals-after.csv");
         awaitEvent("the delivery of its report", delivered(entry.file()));
         assertThat(chatMessages("").size() - messages)
