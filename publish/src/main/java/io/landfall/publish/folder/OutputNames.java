@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Names the files of versions. A path keeps its name for good; further versions that count beside its first get a number. */
+/** Names the files of versions. A path always keeps its name; further versions that count beside its first get a number. */
 final class OutputNames {
     private final RowsFolder folder;
     private final Map<String, String> byPath;
