@@ -119,7 +119,7 @@ final class BotParts {
         this.senderInbox = new SenderInbox(database, inbox, clock);
         this.sentFiles = new SentFiles(database, datasets, messages, records, inbox, senderInbox);
 
-        this.changes = new PageChanges(clock);
+        this.changes = new PageChanges();
         this.webCommands = new WebCommands(database, events, records, clock);
         this.remarks = new DatasetRemarks(histories, hdfs);
         this.totals = new KeptTotals(database, settings.rows(), remarks, changes::touch, clock);

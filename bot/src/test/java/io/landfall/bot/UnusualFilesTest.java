@@ -11,10 +11,14 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Scanner;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +104,23 @@ class UnusualFilesTest {
 
             bot.take(List.of(TestEvents.withdrawn(FILE)));
             assertThat(needingAttention(bot)).isZero();
+        }
+    }
+
+    @Test
+    void aChangeStaysNewToAPageWhenTheClockIsSet() throws Exception {
+        try (LoneBot bot = new LoneBot(folder);
+                WebServer server = bot.bot.pages(0)) {
+            bot.take(stored(FILE, List.of(REASON)));
+            bot.clock.pass(Duration.ofHours(1));
+            try (Scanner times = new Scanner(
+                    URI.create("http://127.0.0.1:" + server.port() + "/changes")
+                            .toURL()
+                            .openStream(),
+                    StandardCharsets.UTF_8)) {
+                long now = times.nextLong();
+                assertThat(Duration.ofMillis(now - times.nextLong())).isLessThan(Duration.ofHours(1));
+            }
         }
     }
 

@@ -5,7 +5,7 @@ import io.landfall.bot.database.Transaction;
 import io.landfall.bot.event.EventReaction;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
-import java.time.Clock;
+import io.landfall.contract.schedule.SteadyTime;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,12 +18,11 @@ public final class PageChanges implements EventReaction, WebFeature {
     private static final Set<EventType> SHOWN = EnumSet.complementOf(EnumSet.of(
             EventType.COMMAND, EventType.COMMAND_RESULT, EventType.REDEPLOY_STEP, EventType.REPORT_DELIVERED));
 
-    private final Clock clock;
     private final AtomicLong last = new AtomicLong();
 
-    /** Nothing has changed yet. */
-    public PageChanges(Clock clock) {
-        this.clock = clock;
+    /** A page compares the age of the last change with its own, so setting the machine's clock must not change that age. */
+    private static long now() {
+        return SteadyTime.now().toEpochMilli();
     }
 
     /** Answers with the time of now and of the last change, both in milliseconds. */
@@ -31,7 +30,7 @@ public final class PageChanges implements EventReaction, WebFeature {
     public void addTo(JavalinDefaultRoutingApi routes) {
         routes.get(
                 "/changes",
-                context -> context.header("Cache-Control", "no-store").result(clock.millis() + " " + last.get()));
+                context -> context.header("Cache-Control", "no-store").result(now() + " " + last.get()));
     }
 
     @Override
@@ -43,6 +42,6 @@ public final class PageChanges implements EventReaction, WebFeature {
 
     /** Has open pages load again. */
     public void touch() {
-        last.updateAndGet(before -> Math.max(before + 1, clock.millis()));
+        last.updateAndGet(before -> Math.max(before + 1, now()));
     }
 }
