@@ -23,7 +23,7 @@ public final class SimilarName {
     }
 
     /** Damerau-Levenshtein distance, ignoring case. */
-    private static int distance(String left, String right) {
+    public static int distance(String left, String right) {
         String from = left.toLowerCase(Locale.ROOT);
         String to = right.toLowerCase(Locale.ROOT);
         int[][] steps = new int[from.length() + 1][to.length() + 1];

@@ -1,0 +1,134 @@
+package io.landfall.engine.layout.header;
+
+import io.landfall.contract.text.SimilarName;
+import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.value.Periods;
+import io.landfall.engine.value.Vocabulary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** Compares headers word by word. */
+final class SimilarHeader {
+    /** The same words, but for their order, endings and typing errors. */
+    static final int SAME_WORDS = 3;
+
+    private static final int ABBREVIATED = 2;
+    private static final int MORE_WORDS = 1;
+
+    private static final Pattern WORD =
+            Pattern.compile("\\d+|\\p{Lu}+(?!\\p{Ll})|\\p{Lu}?[\\p{L}&&[^\\p{Lu}]]+|[%\\p{Sc}]");
+    private static final int MIN_STEM = 4;
+    private static final int MIN_ABBREVIATION = 3;
+    private static final int MAX_ENDING = 2;
+    private static final int MAX_FURTHER_WORDS = 2;
+
+    private final List<String> words;
+    private final List<String> numbers;
+    private final List<String> units;
+    private final String key;
+    private final boolean isPeriod;
+
+    SimilarHeader(String header) {
+        List<String> written =
+                WORD.matcher(header).results().map(MatchResult::group).toList();
+        words = written.stream().map(HeaderKey::of).toList();
+        numbers = written.stream()
+                .filter(word -> Character.isDigit(word.charAt(0)) || Vocabulary.month(word) > 0)
+                .map(word -> Vocabulary.month(word) > 0 ? "month " + Vocabulary.month(word) : word)
+                .map(word -> word.replaceFirst("^0+", ""))
+                .toList();
+        units = written.stream()
+                .skip(1)
+                .filter(word ->
+                        Vocabulary.isUnit(word) || !Vocabulary.currency(word).isEmpty())
+                .map(word -> Vocabulary.currency(word).isEmpty() ? HeaderKey.of(word) : Vocabulary.currency(word))
+                .toList();
+        key = HeaderKey.of(header);
+        isPeriod = Periods.isPeriod(header);
+    }
+
+    /** Whether the two name other periods, numbers or units, so that they are two columns whatever their values. */
+    boolean contradicts(SimilarHeader other) {
+        return isPeriod || other.isPeriod || differ(numbers, other.numbers) || differ(units, other.units);
+    }
+
+    private static boolean differ(List<String> some, List<String> others) {
+        return !some.containsAll(others) && !others.containsAll(some);
+    }
+
+    /** From 0 for other names to {@link #SAME_WORDS}. */
+    int likeness(SimilarHeader other) {
+        List<String> fewer = words.size() <= other.words.size() ? words : other.words;
+        List<String> more = words.size() <= other.words.size() ? other.words : words;
+        int further = more.size() - fewer.size();
+        if (fewer.isEmpty()) {
+            return 0;
+        }
+        if (further == 0) {
+            return areAmong(fewer, more, SimilarHeader::isSameWord)
+                    ? SAME_WORDS
+                    : areAmong(fewer, more, SimilarHeader::isAbbreviated) ? ABBREVIATED : 0;
+        }
+        if (further <= Math.max(MAX_FURTHER_WORDS, fewer.size())
+                && areAmong(fewer, more, SimilarHeader::isAbbreviated)) {
+            return MORE_WORDS;
+        }
+        return further == 1 && isSameWord(key, other.key) ? ABBREVIATED : 0;
+    }
+
+    private static boolean areAmong(List<String> some, List<String> all, BiPredicate<String, String> isAlike) {
+        List<String> left = new ArrayList<>(all);
+        List<String> inexact = new ArrayList<>();
+        for (String word : some) {
+            if (!left.remove(word)) {
+                inexact.add(word);
+            }
+        }
+        return inexact.stream()
+                .allMatch(word -> left.stream()
+                        .filter(candidate -> isAlike.test(word, candidate))
+                        .findFirst()
+                        .map(left::remove)
+                        .orElse(false));
+    }
+
+    /** Opposites such as import and export differ at their start, and short words differ in one letter by chance. */
+    private static boolean isSameWord(String one, String other) {
+        String shorter = one.length() <= other.length() ? one : other;
+        String longer = one.length() <= other.length() ? other : one;
+        if (shorter.isEmpty() || shorter.charAt(0) != longer.charAt(0) || Character.isDigit(shorter.charAt(0))) {
+            return false;
+        }
+        int stem = 0;
+        while (stem < shorter.length() && shorter.charAt(stem) == longer.charAt(stem)) {
+            stem++;
+        }
+        return longer.equals(shorter + "s")
+                || (stem >= MIN_STEM && longer.length() - stem <= MAX_ENDING)
+                || (longer.length() > MIN_STEM
+                        && longer.length() - shorter.length() <= 2
+                        && SimilarName.distance(shorter, longer) <= (shorter.length() > 2 * MIN_STEM ? 2 : 1));
+    }
+
+    /** The start of a word, or its first and last letters with some between them. */
+    private static boolean isAbbreviated(String one, String other) {
+        String shorter = one.length() <= other.length() ? one : other;
+        String longer = one.length() <= other.length() ? other : one;
+        if (shorter.length() < MIN_ABBREVIATION || Character.isDigit(shorter.charAt(0))) {
+            return false;
+        }
+        int found = 0;
+        for (int i = 0; i < longer.length() && found < shorter.length(); i++) {
+            found += longer.charAt(i) == shorter.charAt(found) ? 1 : 0;
+        }
+        return longer.startsWith(shorter)
+                || isSameWord(shorter, longer)
+                || (found == shorter.length()
+                        && shorter.length() == MIN_ABBREVIATION
+                        && longer.charAt(0) == shorter.charAt(0)
+                        && longer.endsWith(shorter.substring(MIN_ABBREVIATION - 1)));
+    }
+}
