@@ -22,7 +22,7 @@ public final class AbsentFiles {
     }
 
     /**
-     * Lists the folder.
+     * Lists the folders that should have these files.
      *
      * @param names paths below it, in their {@linkplain NameSpellings#composed composed} spelling
      * @return those that it has in no spelling; empty if the mount is away, or something can't be listed
@@ -47,12 +47,23 @@ public final class AbsentFiles {
 
     private final class Listing implements Inbox.Visitor {
         private final Set<String> absent;
+        private final Set<String> parents = new HashSet<>();
         private final Deque<String> folders = new ArrayDeque<>(List.of(""));
         private String folder = "";
         private boolean complete = true;
 
         Listing(Collection<String> names) {
             absent = new HashSet<>(names);
+            String parent = "";
+            for (String name : names) {
+                int end = name.lastIndexOf('/');
+                if (end > 0 && !(end == parent.length() && name.startsWith(parent))) {
+                    parent = name.substring(0, end);
+                    while (end > 0 && parents.add(name.substring(0, end))) {
+                        end = name.lastIndexOf('/', end - 1);
+                    }
+                }
+            }
         }
 
         void read(String dataset) throws IOException {
@@ -65,6 +76,12 @@ public final class AbsentFiles {
                     complete &= folder.isEmpty(); // a folder below it was listed a moment ago
                 }
             }
+        }
+
+        @Override
+        public boolean wants(String name) {
+            String path = NameSpellings.composed(folder + name);
+            return absent.contains(path) || parents.contains(path);
         }
 
         @Override

@@ -41,6 +41,11 @@ interface Inbox {
 
     /** Receives the entries of a folder. */
     interface Visitor {
+        /** Whether the attributes of an entry are worth a call. */
+        default boolean wants(String name) {
+            return true;
+        }
+
         /** A regular file. */
         void file(Entry file);
 

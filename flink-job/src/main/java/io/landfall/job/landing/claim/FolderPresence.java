@@ -114,27 +114,35 @@ final class FolderPresence {
     }
 
     private List<Claims> mark(String dataset, Predicate<Place> wanted, boolean needsSentinel) throws IOException {
-        List<Known> known = commits.read(
+        List<Place> known = commits.read(
                 dataset,
                 state -> state.places().stream()
                         .filter(place -> !place.file().wasCollected() && place.outcome() != Place.Outcome.CORRECTION)
                         .filter(wanted)
-                        .map(place -> new Known(place, state.version(place.version())))
                         .toList());
-        Optional<Set<String>> missing = absent.among(
-                dataset, known.stream().map(file -> name(file.place())).toList(), needsSentinel);
+        Optional<Set<String>> missing =
+                absent.among(dataset, known.stream().map(FolderPresence::name).toList(), needsSentinel);
         if (missing.isEmpty()) {
             return List.of();
         }
+        List<Place> differing = known.stream()
+                .filter(place -> missing.get().contains(name(place)) != place.gone())
+                .toList();
         List<Step> steps = new ArrayList<>();
-        for (Known file : known) {
-            boolean isMissing = missing.get().contains(name(file.place()));
-            if (isMissing != file.place().gone() && !(isMissing && wasCleared(file))) {
-                steps.add(new Step.Presence(file.place().file().fileId(), isMissing));
+        for (Known file : commits.read(dataset, state -> withVersions(state, differing))) {
+            if (file.place().gone() || !wasCleared(file)) {
+                steps.add(new Step.Presence(
+                        file.place().file().fileId(), !file.place().gone()));
             }
         }
         folder(dataset).goneNames = null;
         return steps.isEmpty() ? List.of() : List.of(commit(dataset, steps));
+    }
+
+    private static List<Known> withVersions(DatasetState state, List<Place> places) {
+        return places.stream()
+                .map(place -> new Known(place, state.version(place.version())))
+                .toList();
     }
 
     private Claims commit(String dataset, List<Step> steps) throws IOException {
