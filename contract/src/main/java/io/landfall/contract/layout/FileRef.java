@@ -38,6 +38,7 @@ public record FileRef(String dataset, String fileId, int generation, String name
         if (generation < 1) {
             throw new IllegalArgumentException("generation " + generation + " must be at least 1");
         }
+        dataset = dataset.intern(); // a history holds one for each file
     }
 
     /** Made for each event of each file: a loop costs less than a regular expression. */

@@ -48,6 +48,11 @@ public final class Decide {
      */
     public record Sighting(FileRef file, String sha256, String variant, String sender, Optional<LocalDateTime> date) {}
 
+    /** The versions with a file's bytes that it may repeat. */
+    public static List<Version> repeatable(DatasetState state, Rules rules, FileRef file, String sha256) {
+        return Sightings.repeatable(new Pending(state), rules, file, sha256);
+    }
+
     /** The version that a file repeats, so that it need not be read. */
     public static Optional<Version> known(DatasetState state, Rules rules, Sighting seen) {
         return Sightings.known(new Pending(state), rules, seen);

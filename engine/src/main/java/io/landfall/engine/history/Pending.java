@@ -142,6 +142,9 @@ final class Pending {
     }
 
     private List<Version> lookUp(List<Version> committed, String key, Function<Version, String> keyOf) {
+        if (parent == null && versions.isEmpty()) {
+            return committed;
+        }
         Set<String> ids = new LinkedHashSet<>();
         committed.forEach(version -> ids.add(version.id()));
         List<Version> found = new ArrayList<>();

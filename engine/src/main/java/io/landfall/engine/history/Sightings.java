@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What happens in the folder: new contents, known bytes, renames, and files that leave. */
 final class Sightings {
@@ -26,7 +27,11 @@ final class Sightings {
     }
 
     static Optional<Version> known(Pending pending, Rules rules, Decide.Sighting seen) {
-        return pending.withBytes(seen.sha256()).stream()
+        List<Version> candidates = repeatable(pending, rules, seen.file(), seen.sha256());
+        if (candidates.isEmpty()) {
+            return Optional.empty();
+        }
+        return candidates.stream()
                 .filter(version -> isSame(pending, rules, seen, version))
                 .max(Comparator.comparing(
                                 (Version version) -> holds(pending, seen.file().fileId(), version))
@@ -34,6 +39,22 @@ final class Sightings {
                         .thenComparing(
                                 version -> version.path().equals(seen.file().fileId()))
                         .thenComparing(version -> version.stored().sealedAt()));
+    }
+
+    /** Where copies count, any number of versions may have these bytes, and only those of the file's path matter. */
+    static List<Version> repeatable(Pending pending, Rules rules, FileRef file, String sha256) {
+        if (rules.skipsCopies()) {
+            return pending.withBytes(sha256);
+        }
+        Optional<Place> place = pending.place(file.fileId());
+        return place.isEmpty()
+                ? List.of()
+                : Stream.concat(
+                                pending.at(file.fileId()).stream(),
+                                pending.find(place.get().version()).stream())
+                        .filter(version -> version.stored().sha256().equals(sha256))
+                        .distinct()
+                        .toList();
     }
 
     private static boolean isSame(Pending pending, Rules rules, Decide.Sighting seen, Version version) {

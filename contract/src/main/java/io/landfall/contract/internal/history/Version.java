@@ -41,6 +41,12 @@ public record Version(
             long rows,
             Instant sealedAt,
             boolean unusual) {
+        /** Thousands of versions share these texts, and each process holds all versions. */
+        public Stored {
+            unit = unit.intern();
+            contract = contract.intern();
+        }
+
         public static Stored of(LedgerEntry entry) {
             Optional<KeptCompanion> corrections = entry.corrections();
             String companions = entry.companions().stream()

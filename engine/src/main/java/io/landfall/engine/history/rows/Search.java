@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Knows the versions of a dataset, and finds those that share rows with one. */
 final class Search {
@@ -42,7 +43,7 @@ final class Search {
 
     /** Lists a version beside the other rows that it has or had. */
     void add(Version version) {
-        List<Listed> known = byId.computeIfAbsent(version.id(), any -> new ArrayList<>(1));
+        List<Listed> known = byId.getOrDefault(version.id(), List.of());
         for (Listed listed : known) {
             if (listed.hasRowsOf(version)) {
                 if (isUpToDate(listed.version, version)) {
@@ -54,7 +55,11 @@ final class Search {
             }
         }
         Listed listed = new Listed(version);
-        known.add(listed);
+        byId.put(
+                version.id(),
+                known.isEmpty()
+                        ? List.of(listed)
+                        : Stream.concat(known.stream(), Stream.of(listed)).toList());
         if (!candidates.isEmpty()) {
             latestFirst.put(version, listed);
             candidates.values().forEach(each -> each.add(listed));
@@ -68,15 +73,18 @@ final class Search {
 
     void remove(String id, Predicate<Listed> gone) {
         List<Listed> known = byId.getOrDefault(id, List.of());
-        for (int i = known.size() - 1; i >= 0; i--) {
-            if (gone.test(known.get(i))) {
-                Listed listed = known.remove(i);
+        for (Listed listed : known) {
+            if (gone.test(listed)) {
+                byId.computeIfPresent(
+                        id,
+                        (any, all) -> all.size() == 1
+                                ? null
+                                : all.stream()
+                                        .filter(other -> !other.equals(listed))
+                                        .toList());
                 latestFirst.remove(listed.version);
                 candidates.values().forEach(each -> each.remove(listed));
             }
-        }
-        if (known.isEmpty()) {
-            byId.remove(id);
         }
     }
 

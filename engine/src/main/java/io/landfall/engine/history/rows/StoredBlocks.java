@@ -27,6 +27,9 @@ final class StoredBlocks {
 
     private static final int BYTES_PER_ENTRY = 400;
 
+    /** Reading so few rows again costs less than a summary of each small file costs the garbage collector. */
+    private static final long MAX_REREAD_ROWS = 10_000;
+
     private final Hdfs hdfs;
     private final RowShape shape;
     private final Map<String, List<Part>> arriving = new HashMap<>();
@@ -48,6 +51,17 @@ final class StoredBlocks {
         summary.filter(made -> made.contract().equals(shape.rules().contract().sha256())
                         && made.rows() == entry.rows().stored())
                 .ifPresent(made -> summaries.put(key, made));
+    }
+
+    /** The arriving entries are in the ledger now. Summaries with the bounds of keys stay, since each search needs them. */
+    void sealed() {
+        for (String key : arriving.keySet()) {
+            RowSummary summary = summaries.get(key);
+            if (summary != null && summary.keys().isEmpty() && summary.rows() <= MAX_REREAD_ROWS) {
+                summaries.remove(key);
+            }
+        }
+        arriving.clear();
     }
 
     /** Drops what was read of a generation. */

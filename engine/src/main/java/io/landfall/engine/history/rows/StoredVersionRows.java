@@ -81,6 +81,11 @@ public final class StoredVersionRows implements VersionRows {
         blocks.arriving(entry, summary);
     }
 
+    /** Frees what was kept of the {@link #arriving} entries, whose ledger files exist now. */
+    public void sealed() {
+        blocks.sealed();
+    }
+
     /** Empty if no row has a date. */
     public Optional<Span> span(Version.Stored stored) throws IOException {
         return contract.overview().time().isEmpty()

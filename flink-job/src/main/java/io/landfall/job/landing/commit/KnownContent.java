@@ -46,7 +46,7 @@ public final class KnownContent {
 
     /** The version that a file repeats, if the file need not be read. */
     public Optional<Version> repeated(DatasetState state, FileRef file, String sha256, List<KeptCompanion> companions) {
-        if (state.versionsWith(sha256).isEmpty()) {
+        if (Decide.repeatable(state, rules, file, sha256).isEmpty()) {
             return Optional.empty();
         }
         String hashes = companions.stream()
@@ -111,7 +111,7 @@ public final class KnownContent {
     /** A known version may have its variant from another contract, so the names are compared under this one. */
     private String variant(DatasetState state, FileRef file, String sha256, String companions) {
         List<String> values = nameValues(file);
-        for (Version known : state.versionsWith(sha256)) {
+        for (Version known : Decide.repeatable(state, rules, file, sha256)) {
             String variant = known.stored().variant();
             if (variant.split(BEFORE_NAME_VALUES, -1)[0].equals(companions)
                     && nameValues(known.stored().file()).equals(values)) {

@@ -158,6 +158,7 @@ final class Transaction {
             UnitSteps.Decided decided = new UnitSteps(hdfs, under, writer.log().state()).decide(closed);
             Optional<Change> written = write(decided.change(), decided.entries());
             if (written.isPresent()) {
+                under.rows().sealed();
                 return written.get();
             }
         }

@@ -104,17 +104,15 @@ final class UnitSteps {
 
     private Optional<Version> known(Version version) {
         Version.Stored stored = version.stored();
-        return state.versionsWith(stored.sha256()).isEmpty()
-                ? Optional.empty()
-                : Decide.known(
-                        state,
-                        under.rules(),
-                        new Decide.Sighting(
-                                stored.file(),
-                                stored.sha256(),
-                                stored.variant(),
-                                version.sender(),
-                                version.facts().date()));
+        return Decide.known(
+                state,
+                under.rules(),
+                new Decide.Sighting(
+                        stored.file(),
+                        stored.sha256(),
+                        stored.variant(),
+                        version.sender(),
+                        version.facts().date()));
     }
 
     private List<Step> arrive(Version version, LastingAnswers answers) {
