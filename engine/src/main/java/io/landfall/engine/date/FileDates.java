@@ -17,6 +17,7 @@ import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.format.source.UnreadableFileException;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -51,6 +52,18 @@ public final class FileDates {
         return source == DateSource.FILE || source == DateSource.FOLDER
                 ? unasked(List.of(DatedText.ofPath(source, contract.senders().withinFolder(path))), Map.of())
                 : Optional.empty();
+    }
+
+    /** The day that is pinned among a file's parameters, or else an unambiguous one in its name or folders. A bare year is none. */
+    public static Optional<LocalDate> stated(DatasetContract contract, String path, Map<String, String> parameters) {
+        return Optional.ofNullable(parameters.get(parameter(source(contract))))
+                .map(LocalDateTime::parse)
+                .or(() -> Stream.of(DateSource.FILE, DateSource.FOLDER)
+                        .map(source -> DatedText.ofPath(source, path))
+                        .filter(text -> text.hasDate() && !text.isBareYear())
+                        .findFirst()
+                        .flatMap(text -> unasked(List.of(text), Map.of())))
+                .map(LocalDateTime::toLocalDate);
     }
 
     /** The date of a stored file, also of one that landed under another contract. */
