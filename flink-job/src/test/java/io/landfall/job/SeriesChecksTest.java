@@ -59,7 +59,7 @@ class SeriesChecksTest {
     @BeforeAll
     static void startsTheJob() throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
-        for (String dataset : List.of("sizes", "typed", "typed-old", "dated")) {
+        for (String dataset : List.of("sizes", "lasting", "typed", "typed-old", "dated")) {
             String series = dataset.equals("dated")
                     ? "{kind: snapshots, date: file, dateColumn: day}"
                     : "{kind: additions, date: rows}";
@@ -82,17 +82,40 @@ class SeriesChecksTest {
         sendThreeMonths("sizes");
         LedgerEntry cents = month("sizes", "2025-04", 500, "");
         assertThat(cents.question().orElseThrow().text().english()).contains("about 100 ×");
-        assertThat(month("sizes", "2024-04", 5, "").question().map(Question::kind))
+        assertThat(send("sizes", "2025-06.csv", days("2024-06", 5, ""))
+                        .question()
+                        .map(Question::kind))
                 .contains(Question.Kind.UNUSUAL);
+        assertThat(Unusual.of(month("sizes", "2023-04", 5, "")))
+                .as("an older file")
+                .isEmpty();
         assertThat(Unusual.of(month("sizes", "2025-05", 50, ""))).hasSize(1);
         assertThat(send("sizes", "undated.csv", "day,amount\n,5\n,6\n")
                         .failure()
                         .map(LedgerEntry.Failure::reason))
                 .contains("no-date");
-        assertThat(rows("sizes")).isEqualTo(4 * 15);
+        assertThat(rows("sizes")).isEqualTo(5 * 15);
 
         answer(cents, Unusual.FINE);
-        assertThat(rows("sizes")).isEqualTo(5 * 15);
+        assertThat(rows("sizes")).isEqualTo(6 * 15);
+    }
+
+    @Test
+    void oneAnswerReleasesAllFilesOfALastingChangeOfUnit() throws Exception {
+        sendThreeMonths("lasting");
+        LedgerEntry april = month("lasting", "2025-04", 500, "");
+        LedgerEntry may = month("lasting", "2025-05", 510, "");
+        String question = april.question().orElseThrow().id();
+        assertThat(may.question().map(Question::id)).contains(question);
+        assertThat(rows("lasting")).isEqualTo(3 * 15);
+
+        job.ask("both-fine", "answer", Map.of("dataset", "lasting", "question", question, "choice", Unusual.FINE));
+
+        for (String name : List.of("2025-04.csv", "2025-05.csv")) {
+            assertThat(Unusual.answer(job.closed("lasting", name, 2))).isEqualTo(Unusual.FINE);
+        }
+        assertThat(Unusual.of(month("lasting", "2025-06", 520, ""))).isEmpty();
+        assertThat(rows("lasting")).isEqualTo(6 * 15);
     }
 
     @ParameterizedTest
@@ -146,12 +169,13 @@ class SeriesChecksTest {
     }
 
     private static LedgerEntry month(String dataset, String month, int amount, String more) throws Exception {
-        return send(
-                dataset,
-                month + ".csv",
-                IntStream.range(10, 25)
-                        .mapToObj(day -> month + "-" + day + "," + amount + "\n")
-                        .collect(Collectors.joining("", "day,amount\n", more)));
+        return send(dataset, month + ".csv", days(month, amount, more));
+    }
+
+    private static String days(String month, int amount, String more) {
+        return IntStream.range(10, 25)
+                .mapToObj(day -> month + "-" + day + "," + amount + "\n")
+                .collect(Collectors.joining("", "day,amount\n", more));
     }
 
     private static LedgerEntry send(String dataset, String name, String text) throws Exception {

@@ -6,6 +6,7 @@ import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.FileSealed;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventType;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.Unusual;
@@ -58,7 +59,7 @@ class UnusualFilesTest {
     static void startsTheJob() throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         for (String dataset :
-                List.of("warn", "warn-ended", "warn-many", "warn-replay", "warn-long", "hold", "ignore")) {
+                List.of("warn", "warn-ended", "warn-many", "warn-replay", "warn-long", "warn-old", "hold", "ignore")) {
             Files.writeString(
                     datasets.resolve(dataset + ".odcs.yaml"),
                     CONTRACT.formatted(dataset, dataset.replaceAll("-.*", "")));
@@ -179,6 +180,21 @@ class UnusualFilesTest {
                 .usingRecursiveComparison()
                 .ignoringFields("timings")
                 .isEqualTo(wrong);
+    }
+
+    @Test
+    void comparesWithTheFiguresThatRelease11Stored() throws Exception {
+        LedgerEntry usual = drop("warn-old", "a", 5);
+        hdfs.write("control/compared/warn-old/" + usual.unit() + ".json", """
+                {"landed":"2026-01-05T10:00:00Z","notes":{},"usual":[{"arrived":"2026-01-05T10:00:00Z",
+                "figures":{"columns":{"batch":[40,0,0,1,0,{"a":40}],"price":[40,40,102400,1,0,{}]},"sampled":40},
+                "file":%s,"modified":"2026-01-05T09:00:00Z","rows":{"quarantined":0,"read":40,"skipped":0,"stored":40}}]}
+                """.formatted(Json.text(usual.file()))
+                .getBytes(StandardCharsets.UTF_8));
+        job.startAnew(folder.resolve("datasets"), SETTLE, RANGE_BYTES);
+
+        assertThat(drop("warn-old", "b", 1).notes())
+                .containsExactly("'Цена' is about 1/1,000 of what it was in the last file");
     }
 
     @Test

@@ -6,7 +6,7 @@ import io.landfall.contract.reading.Question;
 import java.util.List;
 
 /**
- * Why a file looks unusual beside the earlier ones of its dataset. The reasons are the notes of its ledger entry whose codes
+ * Why a file looks unusual beside its neighbours in its dataset. The reasons are the notes of its ledger entry whose codes
  * begin with {@code unusual.}. A generation that has the answer {@link #FINE} has none.
  */
 public final class Unusual {
@@ -33,7 +33,7 @@ public final class Unusual {
                 : entry.codedNotes().stream().filter(Unusual::isReason).toList();
     }
 
-    /** What a file waits with if its contract holds such files. No two files share this question. */
+    /** What a file waits with if its contract holds such files. The files of one lasting change wait with the question of the first. */
     public static Question question(FileRef file, List<Message> reasons) {
         return new Question(
                 Question.Kind.UNUSUAL,

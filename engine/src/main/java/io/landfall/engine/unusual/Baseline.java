@@ -1,15 +1,18 @@
 package io.landfall.engine.unusual;
 
-import io.landfall.contract.layout.FileRef;
-import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The usual files of a dataset, of which the newest are what another file is compared with. */
+/** The files of a dataset by date: the usual ones, those in doubt, and those of the current unit that are not judged yet. */
 public final class Baseline {
     /** Two years of monthly files. */
     public static final int MAX_FILES = 24;
@@ -17,60 +20,116 @@ public final class Baseline {
     /** Fewer files show no habit. */
     public static final int MIN_FILES = 3;
 
-    private final Standing standing;
-    private final List<Profile> all = new ArrayList<>();
-    private final Map<Optional<String>, List<Profile>> bySender = new HashMap<>();
+    private final Timeline all = new Timeline();
+    private final Map<Optional<String>, Timeline> bySender = new HashMap<>();
+    private final Map<Profile, Doubted> doubts = new TreeMap<>(Profile.BY_DATE);
 
-    /** Knows which files were withdrawn or replaced. */
-    @FunctionalInterface
-    public interface Standing {
-        /** Whether the rows of a generation still count. */
-        boolean counts(FileRef file) throws IOException;
+    private static final class Timeline {
+        private final NavigableSet<Profile> every = new TreeSet<>(Profile.BY_DATE);
+        private final NavigableSet<Profile> usual = new TreeSet<>(Profile.BY_DATE);
+        private final NavigableSet<Profile> undoubtedByArrival = new TreeSet<>(Profile.BY_ARRIVAL);
     }
 
-    /** Starts without files. */
-    public Baseline(Standing standing) {
-        this.standing = standing;
+    /** Adds a file that is still to be judged. */
+    public void expect(Profile file) {
+        for (Timeline line : linesOf(file)) {
+            line.every.add(file);
+            line.undoubtedByArrival.add(file);
+        }
     }
 
     /** Adds a file that looked usual, or that someone has confirmed. */
     public void add(Profile file) {
-        insert(all, file);
-        insert(ofSender(file), file);
+        expect(file);
+        linesOf(file).forEach(line -> line.usual.add(file));
     }
 
-    /** Keeps the earliest first. Most files come in their order. */
-    private static void insert(List<Profile> files, Profile file) {
-        int place = files.size();
-        while (place > 0 && Profile.ORDER.compare(files.get(place - 1), file) > 0) {
-            place--;
+    /** Adds a file that looked unusual. */
+    public void add(Doubted doubt) {
+        doubts.put(doubt.profile(), doubt);
+        for (Timeline line : linesOf(doubt.profile())) {
+            line.every.add(doubt.profile());
+            line.undoubtedByArrival.remove(doubt.profile());
         }
-        files.add(place, file);
     }
 
-    private List<Profile> ofSender(Profile file) {
-        return bySender.computeIfAbsent(file.sender(), any -> new ArrayList<>());
+    /** Files of an unknown sender are compared with all. */
+    private List<Timeline> linesOf(Profile file) {
+        return file.sender().isEmpty() ? List.of(all) : List.of(all, own(file));
     }
 
-    /** The newest files of a file's sender, or those of all senders while that one has sent few. The newest is first. */
-    public List<Profile> peersOf(Profile file) throws IOException {
-        if (file.sender().isEmpty()) {
-            return newest(all);
+    private Timeline own(Profile file) {
+        return file.sender().isEmpty() ? all : bySender.computeIfAbsent(file.sender(), any -> new Timeline());
+    }
+
+    /** The nearest usual files of a file's sender, or those of all senders while that one has sent few. The latest is first. */
+    public List<Profile> peersOf(Profile file) {
+        List<Profile> own = around(file, own(file).usual);
+        return own.size() >= MIN_FILES || file.sender().isEmpty() ? own : merged(around(file, all.usual), own);
+    }
+
+    /** The same with the files of the unit that follow it. */
+    List<Profile> withFollowing(Profile file, List<Profile> peers) {
+        return merged(
+                peers,
+                take(all.every.tailSet(file, false).iterator(), MAX_FILES - peers.size()).stream()
+                        .filter(this::isExpected)
+                        .toList());
+    }
+
+    /** The files of its sender before it, usual or not; the nearest is first. */
+    List<Profile> before(Profile file) {
+        return take(own(file).every.headSet(file, false).descendingIterator(), MAX_FILES);
+    }
+
+    /** The files of its sender after it, usual or not; the nearest is first. */
+    List<Profile> after(Profile file) {
+        return take(own(file).every.tailSet(file, false).iterator(), MAX_FILES);
+    }
+
+    /** The files in no doubt that arrived before it: of its sender, if there are any. The last is first. */
+    List<Profile> arrivedBefore(Profile file) {
+        Timeline line = own(file).undoubtedByArrival.lower(file) == null ? all : own(file);
+        return take(line.undoubtedByArrival.headSet(file, false).descendingIterator(), MAX_FILES);
+    }
+
+    Optional<Profile> arrivedNext(Profile file) {
+        return Optional.ofNullable(own(file).undoubtedByArrival.higher(file));
+    }
+
+    Optional<Doubted> doubtOf(Profile file) {
+        return Optional.ofNullable(doubts.get(file));
+    }
+
+    boolean isUsual(Profile file) {
+        return all.usual.contains(file);
+    }
+
+    boolean isExpected(Profile file) {
+        return !isUsual(file) && !doubts.containsKey(file);
+    }
+
+    /** Half of them from each side, as far as it has any. */
+    private static List<Profile> around(Profile file, NavigableSet<Profile> files) {
+        List<Profile> before = take(files.headSet(file, false).descendingIterator(), MAX_FILES);
+        List<Profile> after =
+                take(files.tailSet(file, false).iterator(), Math.max(MAX_FILES / 2, MAX_FILES - before.size()));
+        return after.isEmpty()
+                ? before
+                : merged(after, before.subList(0, Math.min(before.size(), MAX_FILES - after.size())));
+    }
+
+    private static List<Profile> merged(Collection<Profile> some, Collection<Profile> others) {
+        NavigableSet<Profile> both = new TreeSet<>(Profile.BY_DATE.reversed());
+        Stream.of(some, others).forEach(both::addAll);
+        return List.copyOf(both);
+    }
+
+    private static List<Profile> take(Iterator<Profile> files, int max) {
+        List<Profile> taken = new ArrayList<>(max);
+        while (taken.size() < max && files.hasNext()) {
+            taken.add(files.next());
         }
-        List<Profile> own = newest(ofSender(file));
-        return own.size() >= MIN_FILES
-                ? own
-                : Stream.concat(newest(all).stream(), own.stream()).distinct().toList();
-    }
-
-    private List<Profile> newest(List<Profile> files) throws IOException {
-        List<Profile> newest = new ArrayList<>(MAX_FILES);
-        for (int place = files.size() - 1; place >= 0 && newest.size() < MAX_FILES; place--) {
-            Profile file = files.get(place);
-            if (standing.counts(file.file())) {
-                newest.add(file);
-            }
-        }
-        return newest;
+        return taken;
     }
 }

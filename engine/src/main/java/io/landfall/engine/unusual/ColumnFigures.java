@@ -28,7 +28,7 @@ public record ColumnFigures(
         values = values.isEmpty() ? Map.of() : Map.copyOf(values);
     }
 
-    /** Natural logarithm of the geometric mean, which a few very large numbers hardly move. Needs a number other than 0. */
+    /** Natural logarithm of the geometric mean, which a few very large numbers hardly move. NaN without a number other than 0. */
     double logSize() {
         return Math.log(2) * (double) logSum / LOG_UNITS / (double) nonZero;
     }

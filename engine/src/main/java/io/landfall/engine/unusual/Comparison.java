@@ -2,69 +2,163 @@ package io.landfall.engine.unusual;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.FileRules.UnusualFile;
 import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.DoubleStream;
 
-/** Compares a file with earlier ones. Each check ends at the first sign that the file is usual, as nearly all are. */
+/** Compares a file with its neighbours by date. Each check ends at the first sign that the file is usual, as nearly all are. */
 public final class Comparison {
     private static final int MAX_REMARKS = 10;
-    private static final List<String> OF_LENGTH = List.of("unusual.few-rows", "unusual.many-rows", "unusual.days");
+    private static final String DAYS = "unusual.days";
+    private static final List<String> OF_LENGTH = List.of("unusual.few-rows", "unusual.many-rows", DAYS);
 
-    private Comparison() {}
+    private final DatasetContract contract;
+    private final Baseline baseline;
+    private final Optional<Column> time;
+
+    /** The files of a unit must be {@linkplain Baseline#expect expected}, and be judged and added in the order of their dates. */
+    public Comparison(DatasetContract contract, Baseline baseline) {
+        this.contract = contract;
+        this.baseline = baseline;
+        this.time = PeriodCheck.timeColumn(contract);
+    }
 
     /**
-     * The notes for a file: first the reasons why it {@linkplain io.landfall.contract.ledger.Unusual looks unusual}, then new values.
+     * What was found.
      *
-     * @param peers as {@link Baseline#peersOf} gives them
+     * @param notes first the reasons why the file {@linkplain Unusual looks unusual}, then remarks
+     * @param sharedQuestion the id of a file that waits for the same reasons, so that one answer serves both
      */
-    public static List<Message> notes(Profile file, List<Profile> peers, DatasetContract contract) {
-        if (peers.isEmpty()) {
-            return List.of();
+    public record Result(List<Message> notes, Optional<String> sharedQuestion) {
+        /** With a question of its own, if it needs one. */
+        public static Result of(List<Message> notes) {
+            return new Result(notes, Optional.empty());
         }
-        List<Message> reasons = new ArrayList<>();
-        List<Message> newValues = new ArrayList<>();
-        RowCountCheck.reason(file, peers, contract.columns()).ifPresent(reasons::add);
+
+        public boolean isUnusual() {
+            return notes.stream().anyMatch(Unusual::isReason);
+        }
+    }
+
+    /** Whether a new file with these notes waits for an answer. */
+    public static boolean holds(DatasetContract contract, List<Message> notes) {
+        return contract.fileRules().unusual() == UnusualFile.HOLD
+                ? notes.stream().anyMatch(Unusual::isReason)
+                : contract.series().isPresent() && notes.stream().anyMatch(GrossReasons::isGross);
+    }
+
+    /** Compares with all usual neighbours, which include what counts at the file's own path. */
+    public Result judge(Profile file) {
+        return judge(file, baseline.peersOf(file));
+    }
+
+    /** The usual neighbours at other paths. */
+    public List<Profile> othersThan(Profile file) {
+        return baseline.peersOf(file).stream()
+                .filter(peer -> !peer.isAtPathOf(file))
+                .toList();
+    }
+
+    /** Compares with some usual files, the latest first. */
+    public Result judge(Profile file, List<Profile> peers) {
+        List<Finding> findings = findings(file, peers);
+        if (findings.isEmpty() && peers.size() < Baseline.MIN_FILES) {
+            // The first files of an archive have only the following ones to go by.
+            findings = findings(file, baseline.withFollowing(file, peers));
+        }
+        Set<Message> remarks = new LinkedHashSet<>();
+        Optional<String> question = Optional.empty();
+        if (!findings.isEmpty()) {
+            LastingChange change = new LastingChange(file, baseline);
+            findings = news(findings, change, remarks);
+            if (!findings.isEmpty() && contract.series().isPresent()) {
+                question = change.questionAbout(findings.subList(0, Math.min(MAX_REMARKS, findings.size())));
+            }
+        }
+        List<Message> notes = new ArrayList<>();
+        findings.stream().limit(MAX_REMARKS).map(Finding::reason).forEach(notes::add);
+        if (findings.size() > MAX_REMARKS) {
+            notes.add(Message.of("unusual.more").with("count", findings.size() - MAX_REMARKS));
+        }
+        notes.addAll(remarks);
+        contract.columns().stream()
+                .flatMap(column -> ValueChecks.newValues(file, peers, column).stream())
+                .limit(MAX_REMARKS)
+                .forEach(notes::add);
+        return new Result(notes, question);
+    }
+
+    /** Another unit or year stays a reason for each file that has it, since the rows of each would spoil a total. */
+    private List<Finding> news(List<Finding> findings, LastingChange change, Set<Message> remarks) {
+        List<Finding> news = new ArrayList<>();
+        for (Finding finding : findings) {
+            boolean isGross = GrossReasons.isGross(finding.reason());
+            boolean mayPass = contract.fileRules().unusual() != UnusualFile.HOLD;
+            Optional<Profile> noticed = change.noticedAt(finding).filter(any -> mayPass && !isGross);
+            if (noticed.isPresent()) {
+                remarks.add(Message.of("comparison.continues")
+                        .with("file", noticed.get().file().name()));
+            } else if (!mayPass || (isGross && !finding.reason().code().equals(DAYS)) || !change.recurs(finding)) {
+                news.add(finding);
+            }
+        }
+        if (news.stream().anyMatch(finding -> change.lastsFor(finding) > 0)) {
+            remarks.add(Message.of("comparison.lasts"));
+        }
+        return news;
+    }
+
+    private List<Finding> findings(Profile file, List<Profile> peers) {
+        List<Finding> findings = new ArrayList<>();
+        if (peers.isEmpty()) {
+            return findings;
+        }
+        RowCountCheck.finding(file, peers, time).ifPresent(findings::add);
+        time.filter(column -> file.of(column).hasDays())
+                .flatMap(column -> new PeriodCheck(file, column, contract.columns()).finding(peers, baseline))
+                .ifPresent(findings::add);
         for (Column column : contract.columns()) {
-            ValueChecks.emptiness(file, peers, column).ifPresent(reasons::add);
-            if (file.of(column).hasDays()) {
-                PeriodCheck.reason(file, peers, column, contract.columns()).ifPresent(reasons::add);
-            } else if (!ColumnSampler.isNumber(column.type())) {
-                ValueChecks.newValues(file, peers, column).ifPresent(newValues::add);
-            } else {
+            ValueChecks.emptiness(file, peers, column).ifPresent(findings::add);
+            if (ColumnSampler.isNumber(column.type())) {
                 ValueChecks.size(file, peers, column)
-                        .filter(any -> !isKey(column, contract))
-                        .ifPresent(reasons::add);
+                        .filter(any -> !isKey(column))
+                        .ifPresent(findings::add);
             }
         }
         contract.series().ifPresent(series -> {
             // Cumulative files grow, and begin anew each year.
-            reasons.removeIf(reason -> series.kind() == SeriesRules.Kind.CUMULATIVE
-                    && OF_LENGTH.contains(reason.code())
-                    && !GrossReasons.isGross(reason));
-            reasons.sort(Comparator.comparing(reason -> !GrossReasons.isGross(reason)));
+            findings.removeIf(finding -> series.kind() == SeriesRules.Kind.CUMULATIVE
+                    && OF_LENGTH.contains(finding.reason().code())
+                    && !GrossReasons.isGross(finding.reason()));
+            findings.sort(Comparator.comparing(finding -> !GrossReasons.isGross(finding.reason())));
         });
-        List<Message> notes = new ArrayList<>(reasons.subList(0, Math.min(MAX_REMARKS, reasons.size())));
-        if (reasons.size() > MAX_REMARKS) {
-            notes.add(Message.of("unusual.more").with("count", reasons.size() - MAX_REMARKS));
-        }
-        notes.addAll(newValues.subList(0, Math.min(MAX_REMARKS, newValues.size())));
-        return notes;
+        return findings;
     }
 
-    private static boolean isKey(Column column, DatasetContract contract) {
+    private boolean isKey(Column column) {
         return contract.fileRules().keys().stream().anyMatch(key -> key.contains(column.name()));
     }
 
     /** "In the last 8 files", with the sender if all are of one. */
-    static Message among(List<Profile> peers) {
-        Message files = peers.size() == 1
-                ? Message.of("comparison.one-file")
-                : Message.of("comparison.files").with("count", peers.size());
+    static Message among(Profile file, List<Profile> peers) {
+        Message files;
+        if (Profile.BY_DATE.compare(peers.get(0), file) > 0) {
+            files = peers.size() == 1
+                    ? Message.of("comparison.next-file")
+                    : Message.of("comparison.nearest-files").with("count", peers.size());
+        } else {
+            files = peers.size() == 1
+                    ? Message.of("comparison.one-file")
+                    : Message.of("comparison.files").with("count", peers.size());
+        }
         Optional<String> sender = peers.get(0).sender();
         return sender.isPresent()
                         && peers.stream().allMatch(peer -> peer.sender().equals(sender))

@@ -21,6 +21,8 @@ public final class GrossReasons {
             case "unusual.days" -> number(note, "days") - number(note, "usual") >= MIN_DAYS;
             case "unusual.period" ->
                 Math.abs(ChronoUnit.DAYS.between(end(note, "period"), end(note, "usual"))) >= MIN_DAYS;
+            case "unusual.named" ->
+                Math.abs(ChronoUnit.DAYS.between(end(note, "period"), day(note, "date"))) >= MIN_DAYS;
             default -> false;
         };
     }
@@ -30,8 +32,10 @@ public final class GrossReasons {
     }
 
     private static LocalDate end(Message note, String period) {
-        return LocalDate.parse(String.valueOf(((Message) note.values().getOrDefault(period, Message.NONE))
-                .values()
-                .get("to")));
+        return day((Message) note.values().getOrDefault(period, Message.NONE), "to");
+    }
+
+    private static LocalDate day(Message note, String name) {
+        return LocalDate.parse(String.valueOf(note.values().get(name)));
     }
 }

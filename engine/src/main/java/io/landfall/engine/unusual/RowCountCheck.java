@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Compares the number of rows. Missing rows are measured against the forecast that fitted the earlier files best: their median,
+ * Compares the number of rows. Missing rows are measured against the forecast that fitted the neighbours best: their median,
  * the file before, or the same period of the last season. Many rows are normal in a busy season, so that limit is wide.
  */
 final class RowCountCheck {
@@ -41,7 +41,7 @@ final class RowCountCheck {
         }
     }
 
-    static Optional<Message> reason(Profile file, List<Profile> peers, List<Column> columns) {
+    static Optional<Finding> finding(Profile file, List<Profile> peers, Optional<Column> time) {
         long rows = file.rows().read();
         long min = Long.MAX_VALUE;
         long max = 0;
@@ -60,16 +60,20 @@ final class RowCountCheck {
             boolean isSteady = peers.size() >= MIN_STEADY_FILES && areAlike;
             return share < (isSteady ? DOUBLED_FACTOR : GROSS_FACTOR)
                     ? Optional.empty()
-                    : Optional.of(Message.of("unusual.many-rows")
-                            .with("rows", rows)
-                            .with("usual", max)
-                            .with("files", Comparison.among(peers)));
+                    : Optional.of(Finding.of(
+                            Message.of("unusual.many-rows")
+                                    .with("rows", rows)
+                                    .with("usual", max)
+                                    .with("files", Comparison.among(file, peers)),
+                            file,
+                            RowCountCheck::log,
+                            Math.log((double) max)));
         }
         // A few files may be alike by chance, and other senders may just be larger.
         boolean isOwn = peers.stream().allMatch(peer -> peer.sender().equals(file.sender()));
         boolean areMany = peers.size() >= MIN_VARYING_FILES;
         boolean isSure = isOwn ? areAlike || areMany : areAlike && areMany;
-        Forecast forecast = forecast(file, peers, columns);
+        Forecast forecast = forecast(file, peers, time);
         double expected = Math.exp(forecast.logRows());
         boolean isLow =
                 forecast.logRows() - log(file) > Math.max(isSure ? MIN_DROP : MIN_DROP_IF_UNSURE, forecast.tolerance())
@@ -77,25 +81,31 @@ final class RowCountCheck {
         boolean isChance = expected - (double) rows < 2 * Math.sqrt(expected);
         return !isLow || isChance
                 ? Optional.empty()
-                : Optional.of(Message.of("unusual.few-rows")
-                        .with("rows", rows)
-                        .with("usual", Math.round(expected))
-                        .with("files", Comparison.among(peers)));
+                : Optional.of(Finding.of(
+                        Message.of("unusual.few-rows")
+                                .with("rows", rows)
+                                .with("usual", Math.round(expected))
+                                .with("files", Comparison.among(file, peers)),
+                        file,
+                        RowCountCheck::log,
+                        forecast.logRows()));
     }
 
-    private static Forecast forecast(Profile file, List<Profile> peers, List<Column> columns) {
+    private static Forecast forecast(Profile file, List<Profile> peers, Optional<Column> time) {
         double median = Comparison.quantile(peers.stream().mapToDouble(RowCountCheck::log), 0.5);
         Forecast level = Forecast.of(
                 median, peers.stream().map(peer -> log(peer) - median).toList());
+        Profile next = peers.stream()
+                .filter(peer -> Profile.BY_DATE.compare(peer, file) < 0)
+                .findFirst()
+                .orElse(peers.get(peers.size() - 1));
         Forecast previous = Forecast.of(
-                log(peers.get(0)),
+                log(next),
                 IntStream.range(1, peers.size())
                         .mapToObj(place -> log(peers.get(place - 1)) - log(peers.get(place)))
                         .toList());
         Forecast plain = previous.tolerance() < level.tolerance() ? previous : level;
-        Optional<Forecast> seasonal = columns.stream()
-                .filter(column -> file.of(column).hasDays())
-                .findFirst()
+        Optional<Forecast> seasonal = time.filter(column -> file.of(column).hasDays())
                 .flatMap(column -> seasonal(file, peers, column))
                 .filter(found -> found.tolerance() < Math.max(MIN_DROP, plain.tolerance()));
         // Without a season to go by, a number that was accepted before is usual.

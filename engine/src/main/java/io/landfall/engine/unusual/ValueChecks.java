@@ -21,6 +21,9 @@ final class ValueChecks {
     private static final int MIN_VALUES = 10;
     private static final double EMPTY_LIMIT = 0.4;
 
+    /** A text that fewer rows have is a comment, which people write when they like. */
+    private static final double MIN_FILLED_TEXT = 0.8;
+
     /** Fewer values may be missing by chance. */
     private static final int MIN_MISSING = 5;
 
@@ -28,10 +31,10 @@ final class ValueChecks {
 
     private ValueChecks() {}
 
-    static Optional<Message> size(Profile file, List<Profile> peers, Column column) {
+    static Optional<Finding> size(Profile file, List<Profile> peers, Column column) {
         ColumnFigures own = file.of(column);
         if (own.nonZero() == 0) {
-            return zeros(own, peers, column);
+            return zeros(file, peers, column);
         }
         double distance = Double.MAX_VALUE;
         for (Profile peer : peers) {
@@ -54,19 +57,20 @@ final class ValueChecks {
         if (distance < Math.max(2 * spread, hasFewFiles || hasFewValues ? WIDE_SIZE_LIMIT : SIZE_LIMIT)) {
             return Optional.empty();
         }
-        double change = own.logSize() - logSize(known, column, 0.5);
+        double usual = logSize(known, column, 0.5);
+        double change = own.logSize() - usual;
         long factor = rounded(Math.exp(Math.abs(change)));
-        Message files = Comparison.among(known);
-        return Optional.of(
-                change > 0
-                        ? Message.of("unusual.larger")
-                                .with("column", column.title())
-                                .with("factor", factor)
-                                .with("files", files)
-                        : Message.of("unusual.smaller")
-                                .with("column", column.title())
-                                .with("factor", factor)
-                                .with("files", files));
+        Message files = Comparison.among(file, known);
+        Message reason = change > 0
+                ? Message.of("unusual.larger")
+                        .with("column", column.title())
+                        .with("factor", factor)
+                        .with("files", files)
+                : Message.of("unusual.smaller")
+                        .with("column", column.title())
+                        .with("factor", factor)
+                        .with("files", files);
+        return Optional.of(Finding.of(reason, file, other -> other.of(column).logSize(), usual));
     }
 
     private static double logSize(List<Profile> peers, Column column, double quantile) {
@@ -85,8 +89,8 @@ final class ValueChecks {
     }
 
     /** A month without rain is usual, so zeros must have been rare before. */
-    private static Optional<Message> zeros(ColumnFigures own, List<Profile> peers, Column column) {
-        if (own.filled() < MIN_MISSING
+    private static Optional<Finding> zeros(Profile file, List<Profile> peers, Column column) {
+        if (file.of(column).filled() < MIN_MISSING
                 || peers.stream()
                         .map(peer -> peer.of(column))
                         .anyMatch(other -> other.nonZero() * 4 < other.filled() * 3)) {
@@ -96,15 +100,18 @@ final class ValueChecks {
                 peers.stream().filter(peer -> peer.of(column).filled() > 0).toList();
         return known.size() < Baseline.MIN_FILES
                 ? Optional.empty()
-                : Optional.of(Message.of("unusual.zeros")
-                        .with("column", column.title())
-                        .with("files", Comparison.among(known)));
+                : Optional.of(new Finding(
+                        Message.of("unusual.zeros")
+                                .with("column", column.title())
+                                .with("files", Comparison.among(file, known)),
+                        other -> other.of(column).filled() > 0
+                                && other.of(column).nonZero() == 0));
     }
 
     /** Which optional columns are filled is a sender's habit, so other senders prove nothing. */
-    static Optional<Message> emptiness(Profile file, List<Profile> peers, Column column) {
+    static Optional<Finding> emptiness(Profile file, List<Profile> peers, Column column) {
         double share = file.filledShare(column);
-        if (share > 1 - EMPTY_LIMIT) {
+        if (share > 1 - EMPTY_LIMIT || !file.has(column)) {
             return Optional.empty();
         }
         List<Profile> known = new ArrayList<>();
@@ -120,14 +127,17 @@ final class ValueChecks {
         }
         if (known.size() < (file.sender().isEmpty() ? Baseline.MIN_FILES : 1)
                 || (least - share) * (double) file.figures().sampled() < MIN_MISSING
-                || (share > 0 && least - share < EMPTY_LIMIT)) {
+                || least - share < EMPTY_LIMIT
+                || (least < MIN_FILLED_TEXT && !ColumnSampler.isNumber(column.type()))) {
             return Optional.empty();
         }
-        return Optional.of(Message.of("unusual.empty")
+        Message reason = Message.of("unusual.empty")
                 .with("column", column.title())
                 .with("percent", Math.round(100 * (1 - share)))
                 .with("usual", Math.round(100 * (1 - least)))
-                .with("files", Comparison.among(known)));
+                .with("files", Comparison.among(file, known));
+        return Optional.of(
+                Finding.of(reason, file, other -> other.has(column) ? other.filledShare(column) : Double.NaN, least));
     }
 
     static Optional<Message> newValues(Profile file, List<Profile> peers, Column column) {
@@ -164,6 +174,6 @@ final class ValueChecks {
                 : Optional.of(Message.of("comparison.new-values")
                         .with("column", column.title())
                         .with("values", Phrases.first(added, MAX_NAMED))
-                        .with("files", Comparison.among(peers)));
+                        .with("files", Comparison.among(file, peers)));
     }
 }

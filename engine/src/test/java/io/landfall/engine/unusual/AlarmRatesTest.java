@@ -70,7 +70,7 @@ class AlarmRatesTest {
         "summer, 0.5 0.55 0.75 1 1.3 1.5 1.5 1.4 1.1 0.85 0.65 0.55",
         "winter, 1.4 1.35 1.2 1 0.8 0.65 0.6 0.65 0.8 1 1.2 1.35"
     })
-    void shops(String season, String shares) throws IOException {
+    void shops(String season, String shares) {
         for (int seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);
             List<List<String>> months = new ArrayList<>();
@@ -89,7 +89,7 @@ class AlarmRatesTest {
 
     /** Five senders of three months, whose numbers of rows differ by chance. */
     @Test
-    void officesRarelyHaveAFalseAlarm() throws IOException {
+    void officesRarelyHaveAFalseAlarm() {
         Random random = new Random(1);
         for (int story = 0; story < 200; story++) {
             SentFiles dataset = new SentFiles(SHOP);
@@ -129,7 +129,7 @@ class AlarmRatesTest {
                 .values());
     }
 
-    private void send(SentFiles dataset, String steady, List<List<String>> months) throws IOException {
+    private void send(SentFiles dataset, String steady, List<List<String>> months) {
         for (List<String> rows : months.subList(0, 12)) {
             dataset.send("", rows);
         }

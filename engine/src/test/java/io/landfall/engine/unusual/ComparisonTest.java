@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
-import java.io.IOException;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ComparisonTest {
     private final SentFiles sales = new SentFiles("day:date price:money unit:text");
@@ -21,7 +21,7 @@ class ComparisonTest {
                 .toList();
     }
 
-    private void sendMonths(String sender, int count, int perDay, String rest) throws IOException {
+    private void sendMonths(String sender, int count, int perDay, String rest) {
         for (int month = 1; month <= count; month++) {
             assertThat(sales.send(sender, rows("2025-0" + month, 28, perDay, rest)))
                     .isEmpty();
@@ -42,8 +42,7 @@ class ComparisonTest {
         2026-09 | 28 | 2 | 12.5,kg   | true  | but the file before covered
         2025-09 | 28 | 2 | 12.5,box  | false | 'unit' has values that were not seen in the last 8 files: box
         """)
-    void saysWhatDiffers(String month, int days, int perDay, String rest, boolean isAmber, String sentence)
-            throws IOException {
+    void saysWhatDiffers(String month, int days, int perDay, String rest, boolean isAmber, String sentence) {
         sendMonths("", 8, 2, "12.5,kg");
 
         List<Message> notes = sales.send("", rows(month, days, perDay, rest));
@@ -53,15 +52,30 @@ class ComparisonTest {
     }
 
     @Test
-    void acceptsALateFileAndMissingMonths() throws IOException {
+    void acceptsALateFileAndMissingMonths() {
         sendMonths("", 8, 2, "12.5,kg");
 
         assertThat(sales.send("", rows("2025-05", 28, 2, "12.5,kg"))).isEmpty();
         assertThat(sales.send("", rows("2026-01", 28, 2, "20,kg"))).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {4, 2})
+    void acceptsARarelyUsedColumnThatIsLeftEmpty(int everyNth) {
+        for (String month : List.of("2025-01", "2025-02", "2025-03")) {
+            List<String> rows = rows(month, 28, 2, "12.5,");
+            sales.send(
+                    "north",
+                    IntStream.range(0, rows.size())
+                            .mapToObj(row -> rows.get(row) + (row % everyNth == 0 ? "by phone" : ""))
+                            .toList());
+        }
+
+        assertThat(sales.send("north", rows("2025-04", 28, 2, "12.5,"))).isEmpty();
+    }
+
     @Test
-    void judgesASenderByItsOwnHabits() throws IOException {
+    void judgesASenderByItsOwnHabits() {
         sendMonths("south", 3, 2, "12.5,kg");
         sendMonths("north", 3, 4, "12.5,");
 
@@ -80,7 +94,7 @@ class ComparisonTest {
     }
 
     @Test
-    void samplesAllOfTheSensorsThatTakeTurnsInALongFile() throws IOException {
+    void samplesAllOfTheSensorsThatTakeTurnsInALongFile() {
         for (int rows : new int[] {2_600, 2_900, 2_600, 2_900, 2_600}) {
             assertThat(sales.send(
                             "",

@@ -9,34 +9,47 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.RowCounts;
-import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.inspection.ContractsOf;
 import io.landfall.engine.parsing.ParsedText;
+import io.landfall.engine.unusual.Comparison.Result;
 import io.landfall.engine.validation.TypedBatch;
 import io.landfall.engine.validation.Validation;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** A dataset that gets one CSV file after the other. No one confirms an unusual file. */
+/** A dataset that gets CSV files, one by one or in units. No one confirms an unusual file. */
 final class SentFiles {
+    private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
+
     private final DatasetContract contract;
     private final Validation validation = new Validation();
-    private final Baseline baseline = new Baseline(file -> true);
+    private final List<Profile> usual = new ArrayList<>();
+    private final List<Doubted> doubted = new ArrayList<>();
     private int sent;
+
+    /** A file with its rows. */
+    record Sent(String name, List<String> rows) {}
 
     /** Columns are written as {@code name:type}. */
     SentFiles(String columns) {
-        contract = ContractsOf.table(
+        this(ContractsOf.table(
                 CsvDialect.DEFAULT,
                 Stream.of(columns.split(" ", -1))
                         .map(column -> column.split(":", -1))
                         .map(parts -> Column.of(parts[0], parts[0], type(parts[1])))
-                        .toList());
+                        .toList()));
+    }
+
+    SentFiles(DatasetContract contract) {
+        this.contract = contract;
     }
 
     private static ColumnType type(String name) {
@@ -54,22 +67,63 @@ final class SentFiles {
     }
 
     /** The notes that a file gets; an empty sender is unknown. */
-    List<Message> send(String sender, List<String> rows) throws IOException {
-        Profile file = profile(sender, rows);
-        List<Message> notes = Comparison.notes(file, baseline.peersOf(file), contract);
-        if (notes.stream().noneMatch(Unusual::isReason)) {
-            baseline.add(file);
-        }
-        return notes;
+    List<Message> send(String sender, List<String> rows) {
+        return judge(List.of(profile(sender, "file" + sent + ".csv", rows)), true).values().stream()
+                .flatMap(result -> result.notes().stream())
+                .toList();
     }
 
     /** The notes that a file would get. */
-    List<Message> attempt(String sender, List<String> rows) throws IOException {
-        Profile file = profile(sender, rows);
-        return Comparison.notes(file, baseline.peersOf(file), contract);
+    List<Message> attempt(String sender, List<String> rows) {
+        return judge(List.of(profile(sender, "file" + sent + ".csv", rows)), false).values().stream()
+                .flatMap(result -> result.notes().stream())
+                .toList();
     }
 
-    private Profile profile(String sender, List<String> rows) {
+    /** The results of the files of one unit, by name. */
+    Map<String, Result> sendTogether(List<Sent> files) {
+        return judge(
+                files.stream()
+                        .map(file -> profile("", file.name(), file.rows()))
+                        .toList(),
+                true);
+    }
+
+    /** The files in doubt. */
+    List<Doubted> doubted() {
+        return List.copyOf(doubted);
+    }
+
+    int keptProfiles() {
+        return usual.size();
+    }
+
+    private Map<String, Result> judge(List<Profile> unit, boolean keeps) {
+        Baseline baseline = new Baseline();
+        usual.forEach(baseline::add);
+        doubted.forEach(baseline::add);
+        unit.forEach(baseline::expect);
+        Map<String, Result> results = new TreeMap<>();
+        for (Profile file : unit.stream().sorted(Profile.BY_DATE).toList()) {
+            Result result = new Comparison(contract, baseline).judge(file);
+            results.put(file.file().name(), result);
+            if (keeps && result.isUnusual()) {
+                Optional<String> question = result.sharedQuestion()
+                        .or(() -> Optional.of(file.file().fileId()))
+                        .filter(any -> Comparison.holds(contract, result.notes()));
+                doubted.add(Doubted.of(file, result.notes(), question));
+                baseline.add(doubted.get(doubted.size() - 1));
+            } else if (keeps) {
+                usual.add(file);
+                baseline.add(file);
+            }
+        }
+        Set<FileRef> kept = KeptProfiles.of(usual.stream());
+        usual.removeIf(file -> !kept.contains(file.file()));
+        return results;
+    }
+
+    private Profile profile(String sender, String name, List<String> rows) {
         TypedBatch batch = validation.validate(ParsedText.batch(
                 contract,
                 contract.columns().stream().map(Column::name).toList(),
@@ -78,13 +132,16 @@ final class SentFiles {
         assertThat(batch.selected()).isEqualTo(rows.size());
         FiguresSampler sampler = new FiguresSampler(contract.columns());
         sampler.add(batch, rows.size());
-        Instant time = Instant.ofEpochSecond(sent++);
+        Instant time = START.plusSeconds(sent++);
         return new Profile(
-                new FileRef("any", FileRef.idOf("any", time.toString()), 1, "any.csv"),
-                Optional.of(sender).filter(name -> !name.isEmpty()),
-                time,
-                time,
-                new RowCounts(rows.size(), rows.size(), 0, 0),
-                Json.read(Json.bytes(sampler.figures()), Figures.class));
+                        new FileRef("any", FileRef.idOf("any", name), 1, name),
+                        Optional.of(sender).filter(known -> !known.isEmpty()),
+                        time,
+                        time,
+                        new RowCounts(rows.size(), rows.size(), 0, 0),
+                        Json.read(Json.bytes(sampler.figures()), Figures.class),
+                        Optional.empty(),
+                        Optional.empty())
+                .under(contract);
     }
 }

@@ -1,5 +1,7 @@
 package io.landfall.job.unusual;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -8,11 +10,13 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.unusual.Baseline;
+import io.landfall.engine.unusual.Doubted;
+import io.landfall.engine.unusual.KeptProfiles;
 import io.landfall.engine.unusual.Profile;
 import io.landfall.job.landing.LostFile;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,7 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -30,9 +34,6 @@ import java.util.stream.Stream;
  * ledger entries, so that a replay finds the same result whatever was sealed since. Not safe for several threads.
  */
 public final class ComparisonLog {
-    /** For each sender; more than a comparison needs, since some may be withdrawn. */
-    private static final int MAX_PROFILES = Baseline.MAX_FILES * 3 / 2;
-
     private static final int MAX_CACHED_DATASETS = 16;
 
     private final Hdfs hdfs;
@@ -47,13 +48,35 @@ public final class ComparisonLog {
      * The result for a unit.
      *
      * @param notes by file id, of the files that have some
-     * @param usual its newest files that later ones are compared with
+     * @param usual those of its files that later ones are compared with
+     * @param doubted those of its unusual files that later ones may continue
+     * @param questions by file id, the file whose question it shares
      */
-    record Compared(Instant landed, Map<String, List<Message>> notes, List<Profile> usual) {
+    record Compared(
+            Instant landed,
+            Map<String, List<Message>> notes,
+            List<Profile> usual,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Doubted> doubted,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> questions) {
 
         /** What stays in memory: the notes of thousands of files would fill it. */
         private Compared withoutNotes() {
-            return new Compared(landed, Map.of(), usual);
+            return new Compared(landed, Map.of(), usual, doubted, Map.of());
+        }
+
+        private Stream<Profile> profiles() {
+            return Stream.concat(usual.stream(), doubted.stream().map(Doubted::profile));
+        }
+
+        private Compared withProfiles(Predicate<FileRef> kept) {
+            return new Compared(
+                    landed,
+                    notes,
+                    usual.stream().filter(file -> kept.test(file.file())).toList(),
+                    doubted.stream()
+                            .filter(doubt -> kept.test(doubt.profile().file()))
+                            .toList(),
+                    questions);
         }
     }
 
@@ -91,7 +114,7 @@ public final class ComparisonLog {
 
     /** Writes a unit's result unless it has one, removes results that are no longer needed, and returns what stands. */
     Compared keep(UnitRef unit, Compared result) throws IOException {
-        Compared kept = new Compared(result.landed(), result.notes(), newest(result.usual().stream()));
+        Compared kept = result.withProfiles(needed(List.of(result))::contains);
         if (!hdfs.writeNew(path(unit), Json.bytes(kept))) {
             return read(unit).orElse(kept);
         }
@@ -102,15 +125,12 @@ public final class ComparisonLog {
     }
 
     private void prune(Map<UnitRef, Compared> all) throws IOException {
-        Set<FileRef> needed = newest(all.values().stream().flatMap(each -> each.usual().stream())).stream()
-                .map(Profile::file)
-                .collect(Collectors.toSet());
+        Set<FileRef> needed = needed(all.values());
         List<UnitRef> unused = all.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(
                         Comparator.comparing(Compared::landed).reversed()))
                 .skip(Baseline.MAX_FILES)
-                .filter(each ->
-                        each.getValue().usual().stream().map(Profile::file).noneMatch(needed::contains))
+                .filter(each -> each.getValue().profiles().map(Profile::file).noneMatch(needed::contains))
                 .map(Map.Entry::getKey)
                 .toList();
         for (UnitRef unit : unused) {
@@ -120,16 +140,12 @@ public final class ComparisonLog {
         }
     }
 
-    private static List<Profile> newest(Stream<Profile> files) {
-        Set<String> seen = new HashSet<>();
-        Map<Optional<String>, Integer> counts = new HashMap<>();
-        List<Profile> newest = new ArrayList<>();
-        for (Profile file : files.sorted(Profile.ORDER.reversed()).toList()) {
-            if (seen.add(file.file().fileId()) && counts.merge(file.sender(), 1, Integer::sum) <= MAX_PROFILES) {
-                newest.add(file);
-            }
-        }
-        return newest;
+    /** A long run of unusual files must not push out the usual ones. */
+    private static Set<FileRef> needed(Collection<Compared> results) {
+        Set<FileRef> needed = new HashSet<>(KeptProfiles.of(results.stream().flatMap(each -> each.usual().stream())));
+        needed.addAll(KeptProfiles.of(
+                results.stream().flatMap(each -> each.doubted().stream()).map(Doubted::profile)));
+        return needed;
     }
 
     /** Removes what was read from the file of an entry. */
@@ -138,12 +154,13 @@ public final class ComparisonLog {
         Optional<Compared> result = read(unit);
         if (result.isPresent()) {
             String fileId = entry.file().fileId();
-            Map<String, List<Message>> notes = new HashMap<>(result.get().notes());
+            Compared others = result.get().withProfiles(file -> !file.fileId().equals(fileId));
+            Map<String, List<Message>> notes = new HashMap<>(others.notes());
             notes.remove(fileId);
-            List<Profile> others = result.get().usual().stream()
-                    .filter(other -> !other.file().fileId().equals(fileId))
-                    .toList();
-            hdfs.write(path(unit), Json.bytes(new Compared(result.get().landed(), notes, others)));
+            hdfs.write(
+                    path(unit),
+                    Json.bytes(new Compared(
+                            others.landed(), notes, others.usual(), others.doubted(), others.questions())));
         }
     }
 

@@ -1,7 +1,6 @@
 package io.landfall.job.unusual;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.dataset.FileRules.UnusualFile;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Place;
@@ -21,6 +20,8 @@ import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.manifest.Manifest;
 import io.landfall.engine.unusual.Baseline;
 import io.landfall.engine.unusual.Comparison;
+import io.landfall.engine.unusual.Comparison.Result;
+import io.landfall.engine.unusual.Doubted;
 import io.landfall.engine.unusual.Figures;
 import io.landfall.engine.unusual.GrossReasons;
 import io.landfall.engine.unusual.Profile;
@@ -31,14 +32,12 @@ import io.landfall.job.unusual.ComparisonLog.Compared;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Finds what is unusual about the files of a unit. Not safe for several threads. */
@@ -63,8 +62,8 @@ public final class FindUnusual {
 
     /** A file that has passed all rules of its contract. */
     public record Candidate(LandedFile file, RowCounts rows, Figures figures) {
-        Profile profile() {
-            return new Profile(file.file(), file.sender(), file.arrivedAt(), file.modified(), rows, figures);
+        Profile profile(DatasetContract contract) {
+            return Profile.of(file, rows, figures, contract);
         }
     }
 
@@ -101,7 +100,9 @@ public final class FindUnusual {
                             ? new Compared(
                                     manifest.landedAt(),
                                     Map.of(first.fileId(), List.of(Message.of("comparison.confirmed"))),
-                                    List.of(files.get(0).profile()))
+                                    List.of(files.get(0).profile(contract)),
+                                    List.of(),
+                                    Map.of())
                             : compare(manifest, contract, files, known.values()));
         }
         Map<String, Verdict> verdicts = new HashMap<>();
@@ -109,7 +110,17 @@ public final class FindUnusual {
             FileRef file = candidate.file().file();
             List<Message> notes = result.notes().get(file.fileId());
             if (notes != null) {
-                verdicts.put(file.fileId(), verdict(candidate.file(), notes, contract));
+                String asksWith = result.questions().getOrDefault(file.fileId(), file.fileId());
+                Question question = Unusual.question(
+                        new FileRef(file.dataset(), asksWith, file.generation(), file.name()),
+                        notes.stream().filter(Unusual::isReason).toList());
+                verdicts.put(
+                        file.fileId(),
+                        new Verdict(
+                                notes,
+                                waits(candidate.file(), notes, contract)
+                                        ? Optional.of(new UnreadableFileException(question).failure(STAGE))
+                                        : Optional.empty()));
             }
         }
         return verdicts;
@@ -128,90 +139,97 @@ public final class FindUnusual {
     }
 
     /** Rows that count already can't be held, so their file only stays amber. In a series, a correction can. */
-    private Verdict verdict(LandedFile file, List<Message> notes, DatasetContract contract) throws IOException {
-        List<Message> reasons = notes.stream().filter(Unusual::isReason).toList();
-        boolean hasSeries = contract.series().isPresent();
-        boolean waits = !reasons.isEmpty()
-                && (contract.fileRules().unusual() == UnusualFile.HOLD
-                        || (hasSeries && reasons.stream().anyMatch(GrossReasons::isGross)))
+    private boolean waits(LandedFile file, List<Message> notes, DatasetContract contract) throws IOException {
+        return Comparison.holds(contract, notes)
                 && storedBefore(file)
-                        .map(before -> hasSeries
+                        .map(before -> contract.series().isPresent()
                                 && !before.corrections().equals(file.corrections())
                                 && Unusual.of(before).stream().noneMatch(GrossReasons::isGross))
                         .orElse(true);
-        return new Verdict(
-                notes,
-                waits
-                        ? Optional.of(
-                                new UnreadableFileException(Unusual.question(file.file(), reasons)).failure(STAGE))
-                        : Optional.empty());
     }
 
     private Compared compare(
             Manifest manifest, DatasetContract contract, List<Candidate> files, Collection<Compared> known)
             throws IOException {
-        // By identity, since the baseline checks the same instances for each file.
-        Set<FileRef> ended = Collections.newSetFromMap(new IdentityHashMap<>());
-        ended.addAll(commits.read(
-                contract.dataset(),
-                state -> known.stream()
-                        .flatMap(unit -> unit.usual().stream())
-                        .map(Profile::file)
-                        .filter(file -> hasEnded(state, file))
-                        .toList()));
-        Baseline baseline = new Baseline(file -> !ended.contains(file));
-        known.stream()
-                .flatMap(unit -> unit.usual().stream())
-                .map(file -> file.underTodaysName(contract.senders()))
-                .sorted(Profile.ORDER)
-                .forEach(baseline::add);
-        Map<String, List<Message>> notes = new HashMap<>();
-        List<Profile> usual = new ArrayList<>();
-        for (Candidate candidate : files.stream()
-                .sorted(Comparator.comparing(Candidate::profile, Profile.ORDER))
-                .toList()) {
-            Profile profile = candidate.profile();
-            List<Message> found = notes(candidate, baseline, contract);
-            if (!found.isEmpty()) {
-                notes.put(profile.file().fileId(), found);
+        Baseline baseline = baseline(contract, known);
+        Map<Profile, Candidate> byDate = new TreeMap<>(Profile.BY_DATE);
+        files.forEach(candidate -> byDate.put(candidate.profile(contract), candidate));
+        byDate.keySet().forEach(baseline::expect);
+        Comparison comparison = new Comparison(contract, baseline);
+        Compared unit = new Compared(
+                manifest.landedAt(), new HashMap<>(), new ArrayList<>(), new ArrayList<>(), new HashMap<>());
+        for (Map.Entry<Profile, Candidate> next : byDate.entrySet()) {
+            Profile profile = next.getKey();
+            LandedFile file = next.getValue().file();
+            String fileId = profile.file().fileId();
+            Result found = compare(profile, file, comparison, contract);
+            if (!found.notes().isEmpty()) {
+                unit.notes().put(fileId, found.notes());
             }
-            if (found.isEmpty() || !Unusual.isReason(found.get(0))) {
-                usual.add(profile);
+            if (found.isUnusual()) {
+                found.sharedQuestion().ifPresent(other -> unit.questions().put(fileId, other));
+                Doubted doubt = Doubted.of(
+                        profile,
+                        found.notes(),
+                        waits(file, found.notes(), contract)
+                                ? found.sharedQuestion().or(() -> Optional.of(fileId))
+                                : Optional.empty());
+                unit.doubted().add(doubt);
+                baseline.add(doubt);
+            } else {
+                unit.usual().add(profile);
                 baseline.add(profile);
             }
         }
-        return new Compared(manifest.landedAt(), notes, usual);
+        return unit;
+    }
+
+    /** The known files that still count or wait. */
+    private Baseline baseline(DatasetContract contract, Collection<Compared> known) throws IOException {
+        Baseline baseline = new Baseline();
+        commits.read(
+                        contract.dataset(),
+                        state -> known.stream()
+                                .flatMap(unit -> unit.usual().stream())
+                                .filter(file -> !hasEnded(state, file.file()))
+                                .toList())
+                .forEach(file -> baseline.add(file.under(contract)));
+        commits.read(
+                        contract.dataset(),
+                        state -> known.stream()
+                                .flatMap(unit -> unit.doubted().stream())
+                                .filter(doubt ->
+                                        !hasEnded(state, doubt.profile().file())
+                                                || asks(state, doubt.profile().file()))
+                                .toList())
+                .forEach(doubt ->
+                        baseline.add(new Doubted(doubt.profile().under(contract), doubt.kinds(), doubt.question())));
+        return baseline;
     }
 
     /** Without corrections, processing a file again raises no new doubt about it, and ends one only if its values may have changed. */
-    private List<Message> notes(Candidate candidate, Baseline baseline, DatasetContract contract) throws IOException {
-        Profile profile = candidate.profile();
-        Optional<LedgerEntry> before = storedBefore(candidate.file());
+    private Result compare(Profile profile, LandedFile file, Comparison comparison, DatasetContract contract)
+            throws IOException {
+        Optional<LedgerEntry> before = storedBefore(file);
         if (before.isEmpty()) {
-            return Comparison.notes(profile, baseline.peersOf(profile), contract);
+            return comparison.judge(profile);
         }
         List<Message> reasons = Unusual.of(before.get()).stream()
                 .filter(reason -> !DOUBTS.contains(reason.code()))
                 .toList();
-        if (reasons.isEmpty()
-                && !before.get().corrections().equals(candidate.file().corrections())
-                && 2 * before.get().rows().stored() > candidate.rows().stored()) {
+        boolean hasFewNewRows =
+                2 * before.get().rows().stored() > profile.rows().stored();
+        if (reasons.isEmpty() && hasFewNewRows && !before.get().corrections().equals(file.corrections())) {
             // Its peers include the file as it was, so only what the correction brings is unusual.
-            return Comparison.notes(profile, baseline.peersOf(profile), contract);
+            return Result.of(comparison.judge(profile).notes());
         }
-        boolean wasUsual = reasons.isEmpty() && Unusual.answer(before.get()).isEmpty();
-        if (wasUsual && 2 * before.get().rows().stored() > candidate.rows().stored()) {
-            return List.of();
+        if (reasons.isEmpty() && hasFewNewRows && Unusual.answer(before.get()).isEmpty()) {
+            return Result.of(List.of());
         }
-        List<Profile> others = baseline.peersOf(profile).stream()
-                .filter(peer -> !peer.file().fileId().equals(profile.file().fileId()))
-                .toList();
-        List<Message> found = Comparison.notes(profile, others, contract);
-        long earlier = others.stream()
-                .filter(peer -> Profile.ORDER.compare(peer, profile) < 0)
-                .count();
-        boolean mayEnd = earlier >= Baseline.MIN_FILES && !isReadAlike(before.get(), candidate.file(), contract);
-        return mayEnd || found.stream().anyMatch(Unusual::isReason) ? found : reasons;
+        List<Profile> others = comparison.othersThan(profile);
+        Result found = comparison.judge(profile, others);
+        boolean mayEnd = others.size() >= Baseline.MIN_FILES && !isReadAlike(before.get(), file, contract);
+        return Result.of(mayEnd || found.isUnusual() ? found.notes() : reasons);
     }
 
     private boolean isReadAlike(LedgerEntry before, LandedFile file, DatasetContract contract) throws IOException {
@@ -246,6 +264,12 @@ public final class FindUnusual {
                         .filter(place -> place.file().generation() >= file.generation())
                         .isPresent()
                 && accepted(state, file).noneMatch(rows -> rows.file().equals(file));
+    }
+
+    private static boolean asks(DatasetState state, FileRef file) {
+        return state.place(file.fileId())
+                .filter(place -> place.file().equals(file) && place.outcome() == Place.Outcome.ASKS)
+                .isPresent();
     }
 
     /** The rows of the accepted versions that are or were at the path of a file. */

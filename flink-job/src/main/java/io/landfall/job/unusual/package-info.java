@@ -1,4 +1,4 @@
-/** Compares the files that are being sealed with the earlier ones of their dataset. */
+/** Compares the files that are being sealed with their neighbours in their dataset. */
 @NullMarked
 package io.landfall.job.unusual;
 

@@ -8,6 +8,7 @@ import io.landfall.contract.command.Argument;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.sender.Senders;
@@ -84,7 +85,9 @@ public final class AnswerQuestion implements Handler {
         LastingAnswers lasting = LastingAnswers.read(hdfs, dataset);
         Function<LedgerEntry, Terms> terms = waiting -> {
             Map<String, String> answers = new TreeMap<>(waiting.allAnswers());
-            answers.put(order.required(Argument.QUESTION), plan.choice());
+            boolean isUnusual = waiting.question().map(Question::kind).equals(Optional.of(Question.Kind.UNUSUAL));
+            answers.put(
+                    isUnusual ? Unusual.questionId(waiting.file()) : order.required(Argument.QUESTION), plan.choice());
             return new Terms(
                     contract,
                     waiting.corrections(),
