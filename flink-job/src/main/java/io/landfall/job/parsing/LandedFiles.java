@@ -11,6 +11,7 @@ import io.landfall.engine.manifest.Manifest.Split;
 import io.landfall.engine.parsing.BatchPool;
 import io.landfall.engine.parsing.BatchReader;
 import io.landfall.engine.parsing.RangeContext;
+import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.engine.parsing.SplitReader;
 import io.landfall.engine.parsing.UnitSplit;
 import io.landfall.job.config.JobSettings;
@@ -26,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What landing left on HDFS, as parsing reads it. One for each thread. */
-final class LandedFiles {
+public final class LandedFiles {
     private static final String STAGE = "parsing";
     private static final String POINTER = ".json";
 
@@ -34,18 +35,18 @@ final class LandedFiles {
     private final BatchPool pool = new BatchPool();
     private final PinnedContracts contracts;
 
-    LandedFiles(JobSettings settings) throws IOException {
+    public LandedFiles(JobSettings settings) throws IOException {
         this.hdfs = Hdfs.connect(settings.hdfs());
         this.contracts = new PinnedContracts(hdfs);
     }
 
     /** Where the batches of all that is opened here come from, and go back to. */
-    BatchPool pool() {
+    public BatchPool pool() {
         return pool;
     }
 
     /** A unit in the queue: where its manifest lies below the HDFS root, and how many splits it has. */
-    record QueuedUnit(UnitRef unit, String manifest, int splits) {}
+    public record QueuedUnit(UnitRef unit, String manifest, int splits) {}
 
     /**
      * A pointer that stands in the queue.
@@ -82,6 +83,15 @@ final class LandedFiles {
         return pointers;
     }
 
+    /** The units in the queue. */
+    public List<QueuedUnit> units() throws IOException {
+        List<QueuedUnit> units = new ArrayList<>();
+        for (Pointer pointer : queue()) {
+            queued(pointer).ifPresent(units::add);
+        }
+        return units;
+    }
+
     /** Datasets whose files are not handed out now. */
     Set<String> paused() throws IOException {
         Set<String> paused = new HashSet<>();
@@ -113,33 +123,38 @@ final class LandedFiles {
     }
 
     /** Opens a split. If its unit is sealed or can't be read, there is one empty batch. */
-    BatchReader open(RangeSplit split) throws IOException {
+    public BatchReader open(UnitRef unit, String path, int index) throws IOException {
         try {
-            Manifest manifest = RecentManifests.read(hdfs, split.manifest());
-            Split ranges = manifest.splits().get(split.index());
+            Manifest manifest = RecentManifests.read(hdfs, path);
+            Split ranges = manifest.splits().get(index);
             List<Manifest.FileRange> toRead = manifest.ranges(ranges);
             boolean ofManyFiles = !toRead.get(0)
                     .file()
                     .file()
                     .equals(toRead.get(toRead.size() - 1).file().file());
             UnitSplit of = new UnitSplit(
-                    manifest.unit(),
-                    manifest.date(),
-                    split.index(),
-                    manifest.splits().size(),
-                    ofManyFiles);
+                    manifest.unit(), manifest.date(), index, manifest.splits().size(), ofManyFiles);
             if (hdfs.exists(Layout.ledger(manifest.unit()))) {
                 return BatchReader.nothing(RangeContext.nothing(of, Optional.empty()));
             }
             DatasetContract contract = contracts.of(manifest.unit().dataset(), manifest.contractSha256());
             return new SplitReader(hdfs, pool, of, toRead, contract);
         } catch (IOException | RuntimeException e) {
-            return BatchReader.nothing(lost(split.unit(), e));
+            return BatchReader.nothing(lost(unit, e));
+        }
+    }
+
+    /** The next batch of a split; an empty last one if its unit turns out to be unreadable. */
+    public static SliceBatch next(UnitRef unit, BatchReader batches) throws IOException {
+        try {
+            return batches.next();
+        } catch (IOException e) {
+            return BatchReader.nothing(lost(unit, e)).next();
         }
     }
 
     /** The context of a unit that can't be read; throws the exception itself if HDFS does not answer. */
-    static RangeContext lost(UnitRef unit, Exception why) throws IOException {
+    private static RangeContext lost(UnitRef unit, Exception why) throws IOException {
         return RangeContext.nothing(UnitSplit.unknown(unit), Optional.of(LostFile.failure(STAGE, why)));
     }
 }

@@ -3,6 +3,7 @@ package io.landfall.job.parsing;
 import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.job.config.JobSettings;
 import java.io.IOException;
+import java.io.Reader;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.connector.file.src.reader.BulkFormat;
@@ -22,7 +23,7 @@ final class RangeFormat implements BulkFormat<SliceBatch, RangeSplit> {
     @Override
     public Reader<SliceBatch> createReader(Configuration config, RangeSplit split) throws IOException {
         LandedFiles files = landed();
-        return new RangeReader(split.unit(), files.open(split), files.pool());
+        return new RangeReader(split.unit(), files.open(split.unit(), split.manifest(), split.index()), files.pool());
     }
 
     /** Kept from range to range, since it knows the contracts that it read. */

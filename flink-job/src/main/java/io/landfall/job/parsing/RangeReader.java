@@ -45,7 +45,7 @@ final class RangeReader implements BulkFormat.Reader<SliceBatch> {
         int rows = 0;
         boolean more = true;
         while (more && !finished && rows < ROWS_AT_ONCE && together.size() < BATCHES_AT_ONCE) {
-            SliceBatch batch = next();
+            SliceBatch batch = LandedFiles.next(unit, batches);
             finished = batch.isLast() && batch.context().lastOfSplit();
             more = batch.context().split().ofManyFiles();
             rows += batch.rows();
@@ -54,14 +54,6 @@ final class RangeReader implements BulkFormat.Reader<SliceBatch> {
         ArrayResultIterator<SliceBatch> result = new ArrayResultIterator<>(() -> together.forEach(pool::giveBack));
         result.set(together.toArray(new SliceBatch[0]), together.size(), 0, 0);
         return result;
-    }
-
-    private SliceBatch next() throws IOException {
-        try {
-            return batches.next();
-        } catch (IOException e) {
-            return BatchReader.nothing(LandedFiles.lost(unit, e)).next();
-        }
     }
 
     @Override

@@ -1,15 +1,10 @@
 package io.landfall.job.storage;
 
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.parsing.RangeContext;
-import io.landfall.engine.parsing.UnitSplit;
-import io.landfall.engine.storage.RowGroupPool;
-import io.landfall.engine.storage.StoredSplit;
 import io.landfall.engine.storage.WriteBehind;
 import io.landfall.engine.validation.TypedBatch;
 import io.landfall.job.config.JobSettings;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -18,7 +13,6 @@ import org.apache.flink.api.common.operators.MailboxExecutor;
 import org.apache.flink.streaming.api.operators.AbstractStreamOperator;
 import org.apache.flink.streaming.api.operators.OneInputStreamOperator;
 import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the parts of each split, and emits its result when they are published. HDFS is written in the background, while
@@ -34,9 +28,8 @@ public final class StoreRows extends AbstractStreamOperator<SplitDone>
     private final JobSettings settings;
     private transient MailboxExecutor taskThread;
     private transient Queue<SplitDone> published;
-    private transient RowGroupPool groups;
     private transient WriteBehind writes;
-    private transient @Nullable StoredSplit open;
+    private transient StoreSplits splits;
 
     /** Stores below the root of these settings. */
     @SuppressWarnings("NullAway.Init") // open() fills the transient fields
@@ -50,33 +43,15 @@ public final class StoreRows extends AbstractStreamOperator<SplitDone>
                 .getMailboxExecutorFactory()
                 .createExecutor(getOperatorConfig().getChainIndex());
         published = new ConcurrentLinkedQueue<>();
-        groups = new RowGroupPool();
         writes = WriteBehind.start(Hdfs.connect(settings.hdfs()), this::wakeTask);
+        splits = new StoreSplits(writes, new FlinkParquetWriters());
     }
 
     @Override
     public void processElement(StreamRecord<TypedBatch> record) throws IOException {
-        TypedBatch batch = record.getValue();
-        RangeContext range = batch.context();
-        if (open != null && !open.isOf(range)) {
-            open.discard(); // its reader was lost before the split's end: another reader has it now
-            open = null;
-        }
-        if (range.empty()) {
-            UnitSplit split = range.split();
-            emitWhenWritten(new SplitDone(
-                    split.unit(), split.date(), split.index(), split.count(), List.of(), range.failure()));
-            return;
-        }
-        if (open == null) {
-            open = new StoredSplit(writes, groups, range.split(), new FlinkParquetWriters());
-        }
-        open.write(batch);
-        if (batch.isLast() && range.lastOfSplit()) {
-            UnitSplit split = range.split();
-            emitWhenWritten(new SplitDone(
-                    split.unit(), split.date(), split.index(), split.count(), open.finish(), Optional.empty()));
-            open = null;
+        Optional<SplitDone> done = splits.write(record.getValue());
+        if (done.isPresent()) {
+            emitWhenWritten(done.get());
         }
     }
 

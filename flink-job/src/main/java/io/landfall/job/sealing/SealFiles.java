@@ -1,0 +1,149 @@
+package io.landfall.job.sealing;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.LedgerEntry.Failure;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.history.rows.RowSummary;
+import io.landfall.engine.manifest.Manifest;
+import io.landfall.engine.storage.FileResult;
+import io.landfall.job.config.JobSettings;
+import io.landfall.job.landing.Claims;
+import io.landfall.job.landing.LostFile;
+import io.landfall.job.landing.RecentManifests;
+import io.landfall.job.landing.commit.CatchUp;
+import io.landfall.job.landing.commit.FailUnit;
+import io.landfall.job.landing.commit.WriteLedger;
+import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.storage.SplitDone;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Seals the files of a unit whose splits are stored, or fails them. Not safe for several threads. */
+public final class SealFiles implements AutoCloseable {
+    private final Hdfs hdfs;
+    private final JudgeFiles files;
+    private final WriteLedger ledger;
+    private final FailUnit failing;
+    private final SqlInBackground sql;
+
+    public SealFiles(JobSettings settings, Hdfs hdfs, Clock clock) {
+        this.hdfs = hdfs;
+        this.files = new JudgeFiles(hdfs);
+        this.ledger = new WriteLedger(hdfs, clock);
+        this.failing = new FailUnit(hdfs, clock);
+        this.sql = new SqlInBackground(hdfs, settings);
+    }
+
+    /** Prepares for the unit of a split, while its others are on their way. */
+    void expect(SplitDone done) {
+        if (isTyped(done)) {
+            sql.prepare();
+        }
+    }
+
+    /**
+     * Seals the unit of a split.
+     *
+     * @param known all of its splits
+     * @return its events, and the claims that follow; empty while its SQL runs or an earlier generation is open
+     */
+    public Optional<Claims> seal(SplitDone done, List<SplitDone> known) throws IOException {
+        try {
+            Optional<List<LedgerEntry>> before = hdfs.ledger().entries(done.unit());
+            if (before.isEmpty()) {
+                return sealIfReady(done, known);
+            }
+            WriteLedger.leaveQueue(hdfs, done.unit(), before.get());
+            return Optional.of(closed(done.unit(), before.get()));
+        } catch (IOException | RuntimeException e) {
+            return Optional.of(fail(done.unit(), LostFile.failure("sealing", e)));
+        }
+    }
+
+    /** Fails the files of a unit; returns their events, and the claims that follow. */
+    public Claims fail(UnitRef unit, Failure why) throws IOException {
+        return closed(unit, failing.fail(unit, why));
+    }
+
+    private Claims closed(UnitRef unit, List<LedgerEntry> entries) throws IOException {
+        Claims following = CatchUp.one(hdfs, unit.dataset());
+        return new Claims(
+                following.claims(),
+                Stream.concat(WriteLedger.events(entries).stream(), following.events().stream())
+                        .toList());
+    }
+
+    private Optional<Claims> sealIfReady(SplitDone done, List<SplitDone> known) throws IOException {
+        if (new FileHistory(hdfs).awaitsEarlier(done.unit())) {
+            return Optional.empty();
+        }
+        Manifest manifest = RecentManifests.read(hdfs, done.manifest());
+        DatasetContract contract = files.contract(manifest);
+        Map<String, FileResult> results = results(known);
+        if (contract.sql().isPresent()) {
+            Optional<Map<String, FileResult>> computed = sql.results(manifest, contract, results);
+            if (computed.isEmpty()) {
+                return Optional.empty();
+            }
+            computed.get()
+                    .forEach((id, after) -> results.merge(
+                            id,
+                            after,
+                            (typed, any) -> after.plus(typed.findings()).plusFigures(typed.figures())));
+        }
+        Map<String, RowSummary> summaries = new HashMap<>();
+        results.forEach((id, result) -> result.summary().ifPresent(summary -> summaries.put(id, summary)));
+        Claims sealed = ledger.seal(done.unit(), files.entries(manifest, results), summaries);
+        if (contract.sql().isPresent()) {
+            removeTyped(known);
+        }
+        return Optional.of(sealed);
+    }
+
+    /** Typed rows are of no use once SQL went over them. What a failure leaves of them here, the janitor removes. */
+    private void removeTyped(List<SplitDone> known) throws IOException {
+        for (SplitDone split : known) {
+            if (isTyped(split)) {
+                hdfs.delete(typed(split));
+            }
+        }
+    }
+
+    private static String typed(SplitDone split) {
+        return Layout.typed(split.unit(), split.date(), split.split());
+    }
+
+    /** Whether SQL still has to go over its rows. */
+    private static boolean isTyped(SplitDone split) {
+        return split.files().stream()
+                .flatMap(file -> file.ranges().stream())
+                .flatMap(range -> range.parts().stream())
+                .anyMatch(part -> part.path().equals(typed(split)));
+    }
+
+    /** Results by file; those of a file in several splits come together. */
+    public static Map<String, FileResult> results(List<SplitDone> known) {
+        known.sort(Comparator.comparingInt(SplitDone::split));
+        Map<String, FileResult> results = new HashMap<>();
+        for (SplitDone split : known) {
+            for (FileResult file : split.files()) {
+                results.merge(file.file().fileId(), file, FileResult::followedBy);
+            }
+        }
+        return results;
+    }
+
+    @Override
+    public void close() {
+        sql.close();
+    }
+}
