@@ -37,18 +37,29 @@ public final class Hdfs implements ContractFiles {
     /** A listing gives a thousand names in the time of a few single questions. */
     private static final int LISTED_FOR_EACH = 50;
 
+    private static final String SCRATCH = "scratch:";
+
     private final String root;
     private final FileSystem files;
-    private final FileContext context;
+    private final Renaming renaming;
 
-    private Hdfs(String root, FileSystem files, FileContext context) {
+    private interface Renaming {
+        void rename(Path from, Path to, Rename mode) throws IOException;
+    }
+
+    private Hdfs(String root, FileSystem files, Renaming renaming) {
         this.root = root;
         this.files = files;
-        this.context = context;
+        this.renaming = renaming;
     }
 
     /** Connects to the file system of this root URI. */
     public static Hdfs connect(String root) throws IOException {
+        if (root.startsWith(SCRATCH)) {
+            String folder = root.substring(SCRATCH.length());
+            ScratchFiles files = new ScratchFiles(java.nio.file.Path.of(folder));
+            return new Hdfs("file:" + folder, files, files::move);
+        }
         Configuration configuration = new Configuration();
         configuration.setClassLoader(FileSystem.class.getClassLoader());
         // A file is complete when the NameNode has heard of its last block, a few milliseconds after the DataNode took
@@ -61,7 +72,13 @@ public final class Hdfs implements ContractFiles {
         configuration.setInt("dfs.client.write.max-packets-in-flight", 10);
         configuration.setInt("dfs.bytes-per-checksum", 4 << 10);
         URI uri = URI.create(root);
-        return new Hdfs(root, FileSystem.get(uri, configuration), FileContext.getFileContext(uri, configuration));
+        return new Hdfs(
+                root, FileSystem.get(uri, configuration), FileContext.getFileContext(uri, configuration)::rename);
+    }
+
+    /** The root for an existing local folder that only this process uses, and that need not survive it. */
+    public static String scratchRoot(java.nio.file.Path folder) {
+        return SCRATCH + folder.toAbsolutePath();
     }
 
     /** URI of the root. */
@@ -201,7 +218,7 @@ public final class Hdfs implements ContractFiles {
 
     /** Gives a whole file its name, in place of what bore it. */
     public void publish(Path temporary, String below) throws IOException {
-        context.rename(temporary, path(below), Rename.OVERWRITE);
+        renaming.rename(temporary, path(below), Rename.OVERWRITE);
     }
 
     /** Moves a published file, in place of what bore the new name; missing folders are made. */
@@ -217,7 +234,7 @@ public final class Hdfs implements ContractFiles {
      */
     public void moveNew(String from, String to) throws IOException {
         files.mkdirs(path(to).getParent());
-        context.rename(path(from), path(to), Rename.NONE);
+        renaming.rename(path(from), path(to), Rename.NONE);
     }
 
     /** Writes a small file in one go, in place of what bore its name. */
@@ -237,7 +254,7 @@ public final class Hdfs implements ContractFiles {
         Path temporary = temporary(below);
         writeTemporary(temporary, content);
         try {
-            context.rename(temporary, path(below), Rename.NONE);
+            renaming.rename(temporary, path(below), Rename.NONE);
             return true;
         } catch (FileAlreadyExistsException e) {
             files.delete(temporary, false);

@@ -31,7 +31,14 @@ final class CuratedPart {
     CuratedPart(OutputStream out, RowGroupPool groups, DatasetContract contract) throws IOException {
         this.groups = groups;
         this.schema = PartSchema.curated(contract);
-        this.writer = new ParquetFileWriter(
+        this.writer = start(out, schema);
+        this.group = groups.take(schema);
+        group.begin(compressor, PROPERTIES);
+    }
+
+    /** Starts a Parquet file on a stream. */
+    static ParquetFileWriter start(OutputStream out, MessageType schema) throws IOException {
+        ParquetFileWriter writer = new ParquetFileWriter(
                 new StreamFile(out),
                 schema,
                 ParquetFileWriter.Mode.CREATE,
@@ -41,8 +48,7 @@ final class CuratedPart {
                 PROPERTIES.getStatisticsTruncateLength(),
                 true);
         writer.start();
-        this.group = groups.take(schema);
-        group.begin(compressor, PROPERTIES);
+        return writer;
     }
 
     /** Rows so far. */

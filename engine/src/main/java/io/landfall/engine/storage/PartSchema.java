@@ -79,7 +79,7 @@ final class PartSchema {
                 .named(ROW);
     }
 
-    private static PrimitiveType field(Column column) {
+    static PrimitiveType field(Column column) {
         Repetition repetition = column.required() ? Repetition.REQUIRED : Repetition.OPTIONAL;
         ColumnType type = column.type();
         String name = column.name();

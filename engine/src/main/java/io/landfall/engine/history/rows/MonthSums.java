@@ -82,8 +82,13 @@ final class MonthSums {
     }
 
     private String unit(Measure measure, Block row) {
-        return measure.per().stream()
-                .map(name -> shape.cells(row, name).text(0))
+        return unit(measure.per().stream().map(name -> shape.cells(row, name)).toList(), 0);
+    }
+
+    /** The unit of a row, from the columns across which nothing is added. */
+    static String unit(List<Cells> columns, int row) {
+        return columns.stream()
+                .map(cells -> cells.text(row))
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(Measure.UNIT_SEPARATOR));
     }

@@ -17,6 +17,8 @@ import org.apache.parquet.column.ColumnReader;
 import org.apache.parquet.column.impl.ColumnReadStoreImpl;
 import org.apache.parquet.example.DummyRecordConverter;
 import org.apache.parquet.hadoop.ParquetFileReader;
+import org.apache.parquet.hadoop.metadata.ParquetMetadata;
+import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.PrimitiveType;
@@ -56,19 +58,27 @@ final class PartReader implements AutoCloseable {
 
     /** A block is valid until the consumer returns. */
     void each(Consumer<Block> consumer) {
-        for (int index = 0; index < reader.getRowGroups().size(); index++) {
-            int group = index;
-            long rows = reader.getRowGroups().get(group).getRowCount();
-            Map<String, Cursor> cursors = new HashMap<>();
-            for (long next = 0; next < rows; next += BLOCK_ROWS) {
-                long from = next;
-                int size = (int) Math.min(BLOCK_ROWS, rows - from);
-                consumer.accept(new Block(size, names, name -> {
-                    Cursor cursor = cursors.computeIfAbsent(name, any -> input.decode(() -> open(group, name)));
-                    return input.decode(() -> cursor.read(from, size));
-                }));
-            }
+        for (int group = 0; group < reader.getRowGroups().size(); group++) {
+            each(group, consumer);
         }
+    }
+
+    /** The same for one row group. */
+    void each(int group, Consumer<Block> consumer) {
+        long rows = reader.getRowGroups().get(group).getRowCount();
+        Map<String, Cursor> cursors = new HashMap<>();
+        for (long next = 0; next < rows; next += BLOCK_ROWS) {
+            long from = next;
+            int size = (int) Math.min(BLOCK_ROWS, rows - from);
+            consumer.accept(new Block(size, names, name -> {
+                Cursor cursor = cursors.computeIfAbsent(name, any -> input.decode(() -> open(group, name)));
+                return input.decode(() -> cursor.read(from, size));
+            }));
+        }
+    }
+
+    ParquetMetadata footer() {
+        return reader.getFooter();
     }
 
     /** All rows, by the key of their generation. */
@@ -90,6 +100,25 @@ final class PartReader implements AutoCloseable {
             }
         });
         return files;
+    }
+
+    /** Finds the rows of each generation in a row group, without a copy of each row's id. */
+    void eachFile(int group, PartColumns.FileRows files) {
+        ColumnReader ids = input.decode(() -> open(group, FILE_ID)).values;
+        ColumnReader generations = input.decode(() -> open(group, GENERATION)).values;
+        long rows = reader.getRowGroups().get(group).getRowCount();
+        for (int from = 0; from < rows; ) {
+            Binary id = ids.getBinary();
+            int generation = generations.getInteger();
+            int to = from;
+            do {
+                ids.consume();
+                generations.consume();
+                to++;
+            } while (to < rows && id.equals(ids.getBinary()) && generation == generations.getInteger());
+            files.take(id.toStringUsingUTF8() + "-g" + generation, from, to);
+            from = to;
+        }
     }
 
     private Cursor open(int group, String name) throws IOException {
