@@ -54,5 +54,8 @@ interface Inbox {
 
         /** An entry whose attributes can't be read. */
         void unclear(String name, IOException why);
+
+        /** A link or a device, which is never read. */
+        default void other(String name) {}
     }
 }

@@ -81,6 +81,8 @@ final class MountedInbox implements Inbox {
         } else if (attributes.isRegularFile()) {
             Instant modified = attributes.lastModifiedTime().toInstant();
             visitor.file(new Entry(name, attributes.size(), modified.getEpochSecond(), modified.getNano()));
+        } else {
+            visitor.other(name);
         }
     }
 

@@ -69,7 +69,7 @@ import java.util.concurrent.ExecutorService;
 /**
  * All verbs, each command carried out once: its answer is kept on HDFS, and given again when the command comes again.
  */
-final class Control {
+public final class Control {
     private final Map<String, Handler> verbs;
     private final CommandLog commands;
     private final Clock clock;
@@ -85,7 +85,8 @@ final class Control {
      *
      * @param workers for commands that mean many files
      */
-    static Control connect(JobSettings settings, JobContracts contracts, ExecutorService workers) throws IOException {
+    public static Control connect(JobSettings settings, JobContracts contracts, ExecutorService workers)
+            throws IOException {
         Clock clock = Clock.systemUTC();
         Hdfs hdfs = Hdfs.connect(settings.hdfs());
         CommandLog commands = new CommandLog(hdfs);
@@ -173,7 +174,7 @@ final class Control {
      * @return what came of it
      * @throws IOException if HDFS fails; the command is to be carried out again
      */
-    Claims carryOut(StageEvent event, Command command) throws IOException {
+    public Claims carryOut(StageEvent event, Command command) throws IOException {
         Order order = Order.of(event.id(), command);
         Optional<Given> before = commands.read(event.id(), "answer", Given.class);
         if (before.isPresent()) {

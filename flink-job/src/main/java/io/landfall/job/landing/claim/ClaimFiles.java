@@ -34,13 +34,13 @@ import java.util.TreeSet;
  * Gives each version of a file a generation of its own, and puts files that settled together into units of work. Claims and
  * ledger on HDFS decide, not Flink's state, so that a restore of any savepoint finds the same generations again.
  */
-final class ClaimFiles {
+public final class ClaimFiles {
     private static final int LEAST_TOGETHER = 2;
 
     private final Hdfs hdfs;
     private final FileHistory history;
 
-    ClaimFiles(Hdfs hdfs) {
+    public ClaimFiles(Hdfs hdfs) {
         this.hdfs = hdfs;
         this.history = new FileHistory(hdfs);
     }
@@ -50,7 +50,7 @@ final class ClaimFiles {
      *
      * @param settled files of one dataset, found under one contract, last changed on one day (UTC)
      */
-    List<Claim> claim(String dataset, List<SettledFile> settled) throws IOException {
+    public List<Claim> claim(String dataset, List<SettledFile> settled) throws IOException {
         synchronized (history.claimLock(dataset)) {
             List<Claim> claims = new ArrayList<>();
             LastingAnswers answers = LastingAnswers.read(hdfs, dataset);

@@ -1,0 +1,58 @@
+package io.landfall.job.direct;
+
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.parsing.BatchReader;
+import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.engine.preprocessing.Preprocessing;
+import io.landfall.engine.storage.QuarantinePart;
+import io.landfall.engine.storage.RowLines;
+import io.landfall.engine.storage.WriteBehind;
+import io.landfall.engine.validation.Validation;
+import io.landfall.job.config.JobSettings;
+import io.landfall.job.parsing.LandedFiles;
+import io.landfall.job.parsing.LandedFiles.QueuedUnit;
+import io.landfall.job.storage.SplitDone;
+import io.landfall.job.storage.StoreSplits;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Parses, validates, preprocesses and stores splits, as one task of the job does. One for each thread. */
+final class StoreSplit implements AutoCloseable {
+    private final LandedFiles landed;
+    private final Validation validation = new Validation();
+    private final WriteBehind writes;
+    private final StoreSplits splits;
+
+    /** A stored split, with the lines of its rows by the keys of their files. */
+    record Stored(SplitDone done, Map<String, RowLines> lines) {}
+
+    StoreSplit(JobSettings settings, Hdfs hdfs) throws IOException {
+        this.landed = new LandedFiles(settings);
+        this.writes = WriteBehind.start(hdfs, () -> {});
+        this.splits = new StoreSplits(writes, QuarantinePart.Writers.PLAIN);
+    }
+
+    /** Returns when its parts are written. */
+    Stored store(QueuedUnit unit, int index) throws IOException {
+        Map<String, RowLines> lines = new HashMap<>();
+        Optional<SplitDone> done = Optional.empty();
+        try (BatchReader batches = landed.open(unit.unit(), unit.manifest(), index)) {
+            while (done.isEmpty()) {
+                SliceBatch batch = LandedFiles.next(unit.unit(), batches);
+                lines.computeIfAbsent(batch.context().file().file().key(), any -> new RowLines())
+                        .add(batch);
+                done = splits.write(new Preprocessing().apply(validation.validate(batch)));
+                landed.pool().giveBack(batch);
+            }
+        }
+        writes.await();
+        return new Stored(done.get(), lines);
+    }
+
+    @Override
+    public void close() {
+        writes.close();
+    }
+}
