@@ -103,7 +103,7 @@ build() {
   trap - INT TERM
   mv "$built.next" "$built"
   # One verb of each class path writes its class data archive now, so that no later command shares the cores with that.
-  for verb in draft sql logs; do await_archive=true "$root/landfall" "$verb" --help >>"$build_log" 2>&1 & done
+  for verb in draft combine sql logs; do await_archive=true "$root/landfall" "$verb" --help >>"$build_log" 2>&1 & done
   wait
 }
 
@@ -192,7 +192,7 @@ prepare() {
   case "$1 ${2:-}" in
     *' --help' | *' -h') ;;
     'redeploy ' | 'redeploy -'*) if is_stale; then build_job; fi ;;
-    'draft '* | 'check '* | 'try '* | 'rejects '*)
+    'combine '* | 'draft '* | 'check '* | 'try '* | 'rejects '*)
       if is_stale; then echo "The sources have changed since the last ./landfall build; this uses the jars as they are." >&2; fi
       ;;
   esac
@@ -208,7 +208,7 @@ first_build() {
   # An earlier release is operated and ended with its own jars. Those of 1.0 have other main classes for these verbs.
   if ! is_running; then
     build >&2
-  elif [[ "$1" =~ ^(draft|check|try|rejects|sql|cql|publish|report)$ ]] && ! compgen -G "$root/cli/target/landfall-*.jar" >/dev/null; then
+  elif [[ "$1" =~ ^(combine|draft|check|try|rejects|sql|cql|publish|report)$ ]] && ! compgen -G "$root/cli/target/landfall-*.jar" >/dev/null; then
     fail "An earlier release is running, and $1 needs the new jars; run ./landfall down and ./landfall up first"
   fi
 }

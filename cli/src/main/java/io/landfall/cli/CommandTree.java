@@ -1,6 +1,7 @@
 package io.landfall.cli;
 
 import io.landfall.cli.Word.Needs;
+import io.landfall.cli.combine.CombineCommand;
 import io.landfall.cli.context.CommandContext;
 import io.landfall.cli.context.LocalContext;
 import io.landfall.cli.context.VerbLine;
@@ -151,6 +152,7 @@ public final class CommandTree {
             case BACKUP -> new BackupCommand(context);
             case DEPLOYMENTS -> new DeploymentsCommand(context);
             case REDEPLOY -> new RedeployCommand(context);
+            case COMBINE -> VerbLine.literal(new CombineCommand(local().tools(), context.terminal(), System.in));
             case DRAFT -> VerbLine.literal(new DraftCommand(local().tools()));
             case CHECK -> VerbLine.literal(new CheckCommand(local().tools()));
             case TRY -> VerbLine.literal(new TryCommand(local().tools()));

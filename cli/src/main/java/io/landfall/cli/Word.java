@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 /** The verbs that have code of their own. All others come from {@link io.landfall.contract.command.Verb}. */
 public enum Word {
+    COMBINE(Group.START, Needs.LIBRARIES, "Make one table of a folder of files; nothing needs to run"),
     DEMO(Group.START, Needs.LOCAL_RUN, "Start everything and process the samples, or run an example"),
     UP(Group.START, Needs.LOCAL_RUN, "Start every process that does not run, and the streaming job"),
     SERVE(Group.START, Needs.LOCAL_RUN, "Run everything in the foreground, and restart what dies"),

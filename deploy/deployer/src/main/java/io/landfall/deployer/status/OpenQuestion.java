@@ -63,6 +63,14 @@ public record OpenQuestion(String dataset, String id, String text, Question ques
     }
 
     private List<String> lines(Terminal terminal, String state) {
+        List<String> lines = new ArrayList<>(withoutCommand(terminal, state));
+        lines.add("  ./landfall answer " + dataset + " <number> --question " + shellWord(id)
+                + (canLast() ? " [--from-now-on]" : ""));
+        return lines;
+    }
+
+    /** The question, its files behind a word for their state, and each answer with its first rows. */
+    public List<String> withoutCommand(Terminal terminal, String state) {
         List<String> lines = new ArrayList<>();
         lines.add(dataset + ": " + terminal.busy(Terminal.plain(text)));
         lines.add("  " + state + ": "
@@ -74,8 +82,6 @@ public record OpenQuestion(String dataset, String id, String text, Question ques
             Preview.lines(question, choice, MAX_COLUMNS)
                     .forEach(row -> lines.add("       " + terminal.dim(Terminal.plain(row))));
         }
-        lines.add("  ./landfall answer " + dataset + " <number> --question " + shellWord(id)
-                + (canLast() ? " [--from-now-on]" : ""));
         return lines;
     }
 

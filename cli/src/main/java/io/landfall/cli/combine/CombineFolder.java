@@ -1,0 +1,148 @@
+package io.landfall.cli.combine;
+
+import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.ContractReader.Document;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.layout.CorrectionName;
+import io.landfall.contract.ledger.Ledger;
+import io.landfall.contract.store.ContractStore;
+import io.landfall.deployer.terminal.Refusal;
+import io.landfall.deployer.terminal.Terminal;
+import io.landfall.engine.draft.FolderDraft;
+import io.landfall.engine.trial.ContractTrial.SourceFile;
+import io.landfall.engine.trial.LocalFile;
+import io.landfall.job.arrival.FolderAtRest;
+import io.landfall.job.direct.DirectJob;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** One run: lists the folder, drafts its contracts, processes the files, settles the questions, and writes a table for each contract. */
+final class CombineFolder {
+    private final Path folder;
+    private final Interview interview;
+    private final ProgressLine progress;
+    private final Remarks remarks = new Remarks();
+
+    /** A contract, and the files that it is for. */
+    private record Plan(Document contract, Set<String> files) {}
+
+    CombineFolder(Path folder, Interview interview, ProgressLine progress) {
+        this.folder = folder;
+        this.interview = interview;
+        this.progress = progress;
+    }
+
+    /**
+     * Writes the largest table to {@code out}, and further ones beside it.
+     *
+     * @param given a contract for all files; without one, they are drafted
+     * @param contractFile where the contract of the largest table is saved
+     */
+    Result run(Optional<Document> given, Path out, Optional<Path> contractFile)
+            throws IOException, SQLException, InterruptedException {
+        FolderAtRest files = new FolderAtRest(folder);
+        List<String> names = inputs(files);
+        List<Plan> plans = given.isPresent() ? List.of(new Plan(given.get(), Set.copyOf(names))) : draft(files, names);
+        List<Table> tables = new ArrayList<>();
+        List<Path> saved = new ArrayList<>();
+        try (Scratch scratch = new Scratch();
+                DirectJob job = new DirectJob(folder, scratch.folder(), progress)) {
+            for (Plan plan : plans) {
+                DatasetContract contract = process(job, files, plan);
+                String dataset = contract.dataset();
+                History history = History.read(job.store(), dataset);
+                remarks.add(history.state(), new Ledger(job.store()).newest(dataset));
+                Path file = tables.isEmpty() ? out : WriteTable.beside(out, dataset);
+                checkReplaceable(file);
+                checkReplaceable(WriteTable.beside(file, "rejected"));
+                progress.show("Writing " + file.getFileName());
+                tables.add(new WriteTable(job, scratch).write(contract, history, file));
+                if (contractFile.isPresent()) {
+                    saved.add(Files.write(
+                            saved.isEmpty()
+                                    ? contractFile.get()
+                                    : contractFile.get().resolveSibling(dataset + ContractReader.SUFFIX),
+                            new ContractStore(job.store()).document(dataset, contract.sha256()),
+                            StandardOpenOption.CREATE_NEW));
+                }
+            }
+        }
+        return new Result(tables, interview.decisions(), remarks, saved);
+    }
+
+    /** Refuses to write over a file of the folder, unless it is an earlier result. */
+    void checkReplaceable(Path file) throws IOException {
+        if (Files.isDirectory(file)) {
+            throw Refusal.wrongInput(Terminal.plain(file + " is a folder; give --out the name of a file"));
+        }
+        if (Files.exists(file) && file.toRealPath().startsWith(folder) && !EarlierResults.is(file)) {
+            throw Refusal.wrongInput(Terminal.plain(file + " is one of the files to combine; give --out another name"));
+        }
+    }
+
+    private List<String> inputs(FolderAtRest files) {
+        files.unreadable().forEach((name, why) -> remarks.refused.put(name, why.english()));
+        List<String> names = new ArrayList<>();
+        for (String name : files.names()) {
+            if (EarlierResults.is(files.path(name))) {
+                remarks.leftOut.put(name, "written by Landfall");
+            } else if (!name.endsWith(ContractReader.SUFFIX)) {
+                names.add(name);
+            }
+        }
+        if (names.isEmpty() && remarks.refused.isEmpty()) {
+            throw Refusal.wrongInput(Terminal.plain(folder + " has no files to combine"));
+        }
+        return names;
+    }
+
+    private List<Plan> draft(FolderAtRest files, List<String> names) throws IOException {
+        progress.show("Looking at " + Summary.count(names.size(), "file"));
+        Instant now = Instant.now();
+        List<SourceFile> sources = names.stream()
+                .map(name -> new SourceFile(name, new LocalFile(files.path(name)), now, Map.of(), ""))
+                .toList();
+        FolderDraft draft = FolderDraft.of(String.valueOf(folder.getFileName()), sources, interview);
+        draft.unfit()
+                .forEach(file -> remarks.refused.put(file.name(), file.reason().english()));
+        return draft.proposals().stream()
+                .map(proposal -> new Plan(
+                        new Document(
+                                proposal.draft().contract().dataset() + ContractReader.SUFFIX,
+                                proposal.draft().yaml().getBytes(StandardCharsets.UTF_8)),
+                        proposal.files().stream().map(SourceFile::name).collect(Collectors.toSet())))
+                .toList();
+    }
+
+    /** Returns the contract that is in force after all answers. */
+    private DatasetContract process(DirectJob job, FolderAtRest files, Plan plan)
+            throws IOException, InterruptedException {
+        DatasetContract contract = job.apply(plan.contract());
+        Set<String> names = new HashSet<>();
+        for (String name : plan.files()) {
+            if (CorrectionName.matches(contract.dataset(), name)) {
+                remarks.refused.put(name, "it has the name of corrections, which only a running Landfall takes");
+            } else {
+                names.add(name);
+            }
+        }
+        FolderAtRest.Arrivals arrivals = files.scan(contract, names);
+        arrivals.untaken().forEach((name, why) -> remarks.refused.put(name, why.english()));
+        job.process(arrivals);
+        interview.settle(job, contract.dataset());
+        return job.contract(contract.dataset());
+    }
+}

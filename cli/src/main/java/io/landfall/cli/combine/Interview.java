@@ -1,0 +1,143 @@
+package io.landfall.cli.combine;
+
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.Ledger;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.deployer.status.DatasetFiles;
+import io.landfall.deployer.status.OpenQuestion;
+import io.landfall.deployer.terminal.Terminal;
+import io.landfall.engine.draft.Questions;
+import io.landfall.job.direct.DirectJob;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Puts the questions of the draft and of the files to a person, or takes the recommended answers, or leaves them open. */
+final class Interview implements Questions {
+    private final Mode mode;
+    private final Terminal terminal;
+    private final BufferedReader keyboard;
+    private final ProgressLine progress;
+    private final List<Decision> decisions = new ArrayList<>();
+    private boolean isAnswered;
+
+    enum Mode {
+        ASK,
+        RECOMMENDED,
+        LEAVE_OPEN
+    }
+
+    /** A question, with its answer unless it is open. */
+    record Decision(String question, Optional<String> answer) {}
+
+    Interview(Mode mode, Terminal terminal, BufferedReader keyboard, ProgressLine progress) {
+        this.mode = mode;
+        this.terminal = terminal;
+        this.keyboard = keyboard;
+        this.progress = progress;
+    }
+
+    List<Decision> decisions() {
+        return List.copyOf(decisions);
+    }
+
+    @Override
+    public int choose(Message question, List<Message> answers, int preselected) {
+        List<String> lines = new ArrayList<>(List.of(terminal.busy(Terminal.plain(question.english()))));
+        for (int i = 0; i < answers.size(); i++) {
+            lines.add("  " + (i + 1) + ") " + Terminal.plain(answers.get(i).english()));
+        }
+        OptionalInt chosen = decide(lines, answers.size(), preselected);
+        isAnswered = chosen.isPresent();
+        // One that is left open stays in the contract, and the files that it matters for ask it again.
+        chosen.ifPresent(answer -> decisions.add(
+                new Decision(question.english(), Optional.of(answers.get(answer).english()))));
+        return chosen.orElse(preselected);
+    }
+
+    @Override
+    public boolean isAnswered() {
+        return isAnswered;
+    }
+
+    /** Goes through the questions of a dataset's files, until none is left that has not been put. */
+    void settle(DirectJob job, String dataset) throws IOException, InterruptedException {
+        Set<List<Object>> put = new HashSet<>();
+        while (true) {
+            List<OpenQuestion> open = open(job, dataset);
+            Optional<OpenQuestion> next =
+                    open.stream().filter(each -> !put.contains(subject(each))).findFirst();
+            if (next.isEmpty() || mode == Mode.LEAVE_OPEN) {
+                open.forEach(each -> decisions.add(new Decision(each.text(), Optional.empty())));
+                return;
+            }
+            put.add(subject(next.get()));
+            put(job, next.get());
+        }
+    }
+
+    /** The same question for the same files is put once, whatever came of it. */
+    private static List<Object> subject(OpenQuestion question) {
+        return List.of(
+                question.id(), question.files().stream().map(FileRef::fileId).toList());
+    }
+
+    private static List<OpenQuestion> open(DirectJob job, String dataset) throws IOException {
+        DatasetFiles files = DatasetFiles.of(job.store(), dataset, new Ledger(job.store()).waiting(dataset));
+        return Stream.concat(files.questions(any -> true).stream(), files.doubts(any -> true).stream())
+                .toList();
+    }
+
+    private void put(DirectJob job, OpenQuestion open) throws IOException, InterruptedException {
+        List<Question.Choice> choices = open.question().choices();
+        OptionalInt chosen = decide(open.withoutCommand(terminal, "files"), choices.size(), 0);
+        if (chosen.isPresent()) {
+            Question.Choice choice = choices.get(chosen.getAsInt());
+            Optional<Message> refusal = job.answer(open.dataset(), open.question(), choice);
+            if (refusal.isPresent()) {
+                progress.clear();
+                terminal.complain(terminal.bad(Terminal.plain(refusal.get().english())));
+            } else {
+                decisions.add(
+                        new Decision(open.text(), Optional.of(choice.label().english())));
+            }
+        }
+    }
+
+    private OptionalInt decide(List<String> lines, int answers, int recommended) {
+        if (mode != Mode.ASK) {
+            return mode == Mode.RECOMMENDED ? OptionalInt.of(recommended) : OptionalInt.empty();
+        }
+        progress.clear();
+        lines.forEach(terminal::complain);
+        while (true) {
+            terminal.err().print("Your answer, 1 to " + answers + " [Enter: " + (recommended + 1) + "]: ");
+            terminal.err().flush();
+            Optional<String> typed = readLine();
+            int number = typed.filter(text -> text.matches("[0-9]{1,4}"))
+                    .map(Integer::parseInt)
+                    .orElse(0);
+            if (typed.isEmpty() || typed.get().isEmpty() || (number >= 1 && number <= answers)) {
+                terminal.complain("");
+                return typed.isEmpty() ? OptionalInt.empty() : OptionalInt.of(number == 0 ? recommended : number - 1);
+            }
+        }
+    }
+
+    /** Empty after Ctrl-D. */
+    private Optional<String> readLine() {
+        try {
+            return Optional.ofNullable(keyboard.readLine()).map(String::strip);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

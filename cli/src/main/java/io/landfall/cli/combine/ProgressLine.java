@@ -1,0 +1,51 @@
+package io.landfall.cli.combine;
+
+import io.landfall.deployer.terminal.Terminal;
+import io.landfall.job.direct.Progress;
+import java.io.PrintStream;
+
+/** One line on the error stream that shows what is going on; nothing unless that is a terminal. */
+final class ProgressLine implements Progress {
+    private static final int WIDTH = 24;
+
+    private final PrintStream err;
+    private final boolean isLive;
+    private String shown = "";
+    private int files;
+    private long all;
+    private long done;
+
+    ProgressLine(PrintStream err, boolean isLive) {
+        this.err = err;
+        this.isLive = isLive;
+    }
+
+    @Override
+    public synchronized void begin(int count, long bytes) {
+        files = count;
+        all = Math.max(1, 2 * bytes);
+        done = 0;
+        advance(0);
+    }
+
+    @Override
+    public synchronized void advance(long bytes) {
+        done += bytes;
+        int filled = (int) (WIDTH * Math.min(done, all) / all);
+        show("Reading " + Summary.count(files, "file") + "  " + "█".repeat(filled) + "░".repeat(WIDTH - filled) + " "
+                + 100 * Math.min(done, all) / all + " %");
+    }
+
+    /** Shows a text in place of the last one. The terminal cuts a long one, since a wrapped one could not be drawn over. */
+    synchronized void show(String text) {
+        if (isLive && !text.equals(shown)) {
+            err.print("\r\u001b[2K\u001b[?7l" + Terminal.plain(text) + "\u001b[?7h");
+            err.flush();
+            shown = text;
+        }
+    }
+
+    void clear() {
+        show("");
+    }
+}

@@ -1,0 +1,80 @@
+package io.landfall.cli.combine;
+
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Unusual;
+import io.landfall.contract.message.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What people must know about single files beside the totals. Each map is by the files' paths below the folder. */
+final class Remarks {
+    /** Their rows are missing, since they can't be read. */
+    final Map<String, String> refused = new TreeMap<>();
+
+    /** Their rows are missing, since a question is open. */
+    final Map<String, String> waiting = new TreeMap<>();
+
+    /** They count, and are amber. */
+    final Map<String, String> warnings = new TreeMap<>();
+
+    /** They rightly don't count, or only in part. */
+    final Map<String, String> leftOut = new TreeMap<>();
+
+    /** How they were read. */
+    final Map<String, List<String>> notes = new TreeMap<>();
+
+    boolean lacksRows() {
+        return !refused.isEmpty() || !waiting.isEmpty();
+    }
+
+    /** Adds the files of a dataset. */
+    void add(DatasetState state, List<LedgerEntry> newest) {
+        for (LedgerEntry entry : newest) {
+            Place place = state.place(entry.file().fileId()).orElseThrow();
+            if (place.outcome() == Place.Outcome.READ) {
+                add(state, place, state.version(place.version()).orElseThrow(), entry);
+            } else {
+                (entry.question().isPresent() ? waiting : refused)
+                        .put(
+                                entry.file().name(),
+                                entry.question()
+                                        .map(question -> question.text().english())
+                                        .orElseGet(() ->
+                                                entry.failure().orElseThrow().message()));
+            }
+        }
+    }
+
+    private void add(DatasetState state, Place place, Version version, LedgerEntry entry) {
+        String name = entry.file().name();
+        List<Message> doubts = new ArrayList<>(Unusual.of(entry));
+        version.decision().doubt().ifPresent(doubt -> doubts.add(doubt.text()));
+        FileStatus status = state.status(place);
+        if (!version.path().equals(place.file().fileId())) {
+            leftOut.put(name, "a copy of " + version.name());
+        } else if (status == FileStatus.WAITS) {
+            waiting.put(name, version.decision().doubt().orElseThrow().text().english());
+        } else if (!state.counts(version)) {
+            leftOut.put(
+                    name, status == FileStatus.LEFT_OUT ? "left out by an answer" : "other files count in its place");
+        } else {
+            if (status == FileStatus.AMBER) {
+                warnings.put(name, Message.all(doubts).english());
+            }
+            if (!state.ended(version.id()).isEmpty()) {
+                leftOut.put(name, "some of its rows count in other files");
+            }
+            notes.put(
+                    name,
+                    Message.inEnglish(entry.codedNotes().stream()
+                            .filter(note -> !Unusual.isReason(note))
+                            .toList()));
+        }
+    }
+}

@@ -1,0 +1,15 @@
+package io.landfall.cli.combine;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/** All that came of a folder. */
+record Result(List<Table> tables, List<Interview.Decision> decisions, Remarks remarks, List<Path> savedContracts) {
+    boolean hasOpenQuestions() {
+        return decisions.stream().anyMatch(decision -> decision.answer().isEmpty());
+    }
+
+    boolean isComplete() {
+        return !hasOpenQuestions() && !remarks.lacksRows();
+    }
+}

@@ -1,0 +1,79 @@
+package io.landfall.cli.combine;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.json.Json;
+import io.landfall.engine.storage.JoinedColumn;
+import java.math.BigDecimal;
+import java.util.Map;
+
+/** The result for programs. Totals are texts, so that no reader rounds them. */
+final class ResultJson {
+    private ResultJson() {}
+
+    static String of(Result result) {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        json.put("complete", result.isComplete());
+        json.putArray("columns");
+        ArrayNode further = json.arrayNode();
+        for (int i = 0; i < result.tables().size(); i++) {
+            put(i == 0 ? json : further.addObject(), result.tables().get(i));
+        }
+        json.set("furtherTables", further);
+        ArrayNode questions = json.putArray("questions");
+        ArrayNode answers = json.putArray("answers");
+        for (Interview.Decision decision : result.decisions()) {
+            questions.add(decision.question());
+            answers.add(decision.answer().orElse(null));
+        }
+        Remarks remarks = result.remarks();
+        put(json.putArray("warnings"), remarks.warnings);
+        put(json.putArray("refused"), remarks.refused);
+        put(json.putArray("waiting"), remarks.waiting);
+        put(json.putArray("leftOut"), remarks.leftOut);
+        ArrayNode notes = json.putArray("notes");
+        remarks.notes.forEach((file, texts) -> texts.forEach(text -> notes.add(file + ": " + text)));
+        return Json.pretty(json);
+    }
+
+    private static void put(ArrayNode list, Map<String, String> byFile) {
+        byFile.forEach((file, text) -> list.add(file + ": " + text));
+    }
+
+    private static void put(ObjectNode json, Table table) {
+        json.put("dataset", table.contract().dataset())
+                .put("file", table.file().toString())
+                .put("files", table.files())
+                .put("rows", table.rows())
+                .put("rejected", table.rejected())
+                .put(
+                        "rejectedFile",
+                        table.rejected() == 0 ? null : table.rejectedFile().toString());
+        ArrayNode columns = json.putArray("columns");
+        for (JoinedColumn column : table.columns()) {
+            ObjectNode entry =
+                    columns.addObject().put("header", column.header()).putNull("total");
+            entry.putObject("months");
+            for (Figure figure : table.figures()) {
+                if (figure.measure().column().equals(column.name())) {
+                    put(
+                            figure.unit().isEmpty()
+                                    ? entry
+                                    : entry.withArray("units").addObject().put("unit", figure.unit()),
+                            figure);
+                }
+            }
+        }
+    }
+
+    private static void put(ObjectNode json, Figure figure) {
+        json.put("total", figure.total().map(BigDecimal::toPlainString).orElse(null));
+        ObjectNode months = json.putObject("months");
+        figure.months().forEach((month, total) -> {
+            if (!month.isEmpty()) {
+                months.put(month, total.toPlainString());
+            }
+        });
+    }
+}

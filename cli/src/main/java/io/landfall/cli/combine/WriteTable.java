@@ -1,0 +1,197 @@
+package io.landfall.cli.combine;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.ledger.Part;
+import io.landfall.contract.text.FormulaEscape;
+import io.landfall.engine.history.rows.MonthTotals;
+import io.landfall.engine.storage.CountingFile;
+import io.landfall.engine.storage.JoinParts;
+import io.landfall.job.direct.DirectJob;
+import io.landfall.publish.table.AnswerFile;
+import io.landfall.publish.table.RowsWorkbook;
+import io.landfall.publish.targets.LocalParts;
+import io.landfall.publish.targets.Queries;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import org.duckdb.DuckDBAppender;
+import org.duckdb.DuckDBConnection;
+import org.duckdb.DuckDBDriver;
+
+/**
+ * Writes the rows that count in a dataset, and its rejected rows beside them. The engine joins the parts to one Parquet file; only
+ * other formats and rejected rows need DuckDB, which takes long to start.
+ */
+final class WriteTable {
+    static final List<String> KINDS = List.of("xlsx", "csv", "parquet");
+
+    private static final int BUFFER_BYTES = 1 << 20;
+
+    private final DirectJob job;
+    private final Scratch scratch;
+
+    WriteTable(DirectJob job, Scratch scratch) {
+        this.job = job;
+        this.scratch = scratch;
+    }
+
+    /** The file beside one that has a further word before its ending. */
+    static Path beside(Path file, String word) {
+        String name = String.valueOf(file.getFileName());
+        int ending = name.lastIndexOf('.');
+        return file.resolveSibling(name.substring(0, ending) + "." + word + name.substring(ending));
+    }
+
+    Table write(DatasetContract contract, History history, Path file) throws IOException, SQLException {
+        List<CountingFile> counting = job.counting(history);
+        MonthTotals totals = new MonthTotals(job.store(), contract);
+        for (CountingFile each : counting) {
+            totals.add(each.version(), each.entry(), each.ended(), each.summary());
+        }
+        JoinParts parts = new JoinParts(job.store(), contract, counting);
+        Table table = new Table(
+                contract,
+                file,
+                counting.size(),
+                parts.columns(),
+                totals.rows(),
+                Figure.of(TotalRules.of(contract), totals.totals()),
+                counting.stream()
+                        .mapToLong(each -> each.entry().rows().quarantined())
+                        .sum(),
+                beside(file, "rejected"));
+        if (AnswerFile.kind(file).equals("parquet")) {
+            scratch.replace(file, part -> join(parts, table, part));
+        } else {
+            Path joined = scratch.folder().resolve(contract.dataset() + ".parquet");
+            join(parts, table, joined);
+            convert(file, "Rows", duckdb -> inOrder(duckdb, joined, counting, parts.isInOrder()));
+        }
+        if (table.rejected() > 0) {
+            convert(table.rejectedFile(), "Rejected", duckdb -> rejected(duckdb, contract, counting));
+        } else if (EarlierResults.is(table.rejectedFile())) {
+            Files.delete(table.rejectedFile());
+        }
+        return table;
+    }
+
+    private static void join(JoinParts parts, Table table, Path file) throws IOException {
+        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), BUFFER_BYTES)) {
+            long rows = parts.write(out);
+            if (rows != table.rows()) {
+                throw new IllegalStateException(rows + " rows were written, but " + table.rows() + " count");
+            }
+        }
+    }
+
+    private static String inOrder(Connection duckdb, Path joined, List<CountingFile> files, boolean isInOrder)
+            throws SQLException {
+        String rows = "read_parquet(" + literal(joined) + ", hive_partitioning = false)";
+        if (isInOrder) {
+            return "FROM " + rows;
+        }
+        listFiles(duckdb, files);
+        return "SELECT rows.* EXCLUDE (_place) FROM (SELECT *, row_number() OVER () AS _place FROM " + rows
+                + ") AS rows JOIN files ON rows._file = files.name ORDER BY files.place, rows._place";
+    }
+
+    private String rejected(Connection duckdb, DatasetContract contract, List<CountingFile> files) throws SQLException {
+        listFiles(duckdb, files);
+        Queries queries = new Queries(duckdb);
+        queries.update("CREATE TABLE titles (name VARCHAR, title VARCHAR)");
+        queries.updateEach(
+                "INSERT INTO titles VALUES (?, ?)",
+                contract.columns().stream()
+                        .<List<?>>map(column -> List.of(column.name(), column.title()))
+                        .toList());
+        String parts = files.stream()
+                .flatMap(file -> file.entry().parts(Part.Kind.QUARANTINE).stream())
+                .map(part -> literal(job.file(part)))
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return """
+                SELECT files.name AS _file, line AS _line, coalesce(title, "column") AS "Column", value AS "Value", reason AS "Reason", raw AS "Record"
+                FROM read_parquet([%s], hive_partitioning = false) JOIN files ON key = _file_id || '-g' || _generation LEFT JOIN titles ON titles.name = "column"
+                ORDER BY place, _row""".formatted(parts);
+    }
+
+    private static void listFiles(Connection duckdb, List<CountingFile> files) throws SQLException {
+        new Queries(duckdb).update("CREATE TABLE files (place INTEGER, key VARCHAR, name VARCHAR)");
+        try (DuckDBAppender rows = duckdb.unwrap(DuckDBConnection.class).createAppender("files")) {
+            for (int place = 0; place < files.size(); place++) {
+                CountingFile file = files.get(place);
+                rows.beginRow()
+                        .append(place)
+                        .append(file.entry().file().key())
+                        .append(file.version().name())
+                        .endRow();
+            }
+        }
+    }
+
+    /** Prepares a query. */
+    private interface Rows {
+        String query(Connection duckdb) throws SQLException;
+    }
+
+    private void convert(Path file, String sheet, Rows rows) throws IOException, SQLException {
+        Properties options = new Properties();
+        options.putAll(Map.of(
+                "jdbc_stream_results", "true",
+                "memory_limit", "1GB",
+                "temp_directory", scratch.folder().resolve("spill").toString(),
+                "disabled_optimizers", "common_subexpressions"));
+        try (Connection duckdb = new DuckDBDriver().connect("jdbc:duckdb:", options);
+                Statement statement = duckdb.createStatement()) {
+            statement.execute("SET TimeZone = 'UTC'");
+            String query = "(" + rows.query(duckdb) + ")";
+            Map<String, String> types = new LinkedHashMap<>();
+            new Queries(duckdb)
+                    .rows("DESCRIBE FROM " + query, row -> Map.entry(row.getString(1), row.getString(2)))
+                    .forEach(column -> types.put(column.getKey(), column.getValue()));
+            scratch.replace(file, part -> {
+                String to = ") TO " + literal(part) + " (USE_TMP_FILE false, ";
+                switch (AnswerFile.kind(file)) {
+                    case "csv" ->
+                        statement.execute("COPY (SELECT " + csvCells(types) + " FROM " + query + to
+                                + "FORMAT csv, HEADER, COMPRESSION none)");
+                    case "parquet" -> statement.execute("COPY (FROM " + query + to + "FORMAT parquet)");
+                    default -> {
+                        try (RowsWorkbook workbook = RowsWorkbook.forReaders(Files.newOutputStream(part), "en");
+                                ResultSet result = statement.executeQuery(
+                                        "SELECT " + LocalParts.forJava(types.keySet(), types) + " FROM " + query)) {
+                            workbook.sheet(sheet, List.of(), result);
+                        }
+                    }
+                }
+            });
+        }
+    }
+
+    private static String csvCells(Map<String, String> types) {
+        return types.entrySet().stream()
+                .map(column -> {
+                    String name = Queries.quoted(column.getKey());
+                    return (column.getValue().equals("VARCHAR") ? FormulaEscape.escapeInSql(name) : name) + " AS "
+                            + Queries.quoted(FormulaEscape.escape(column.getKey()));
+                })
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String literal(Path file) {
+        return "'" + file.toAbsolutePath().toString().replace("'", "''") + "'";
+    }
+}

@@ -1,0 +1,401 @@
+package io.landfall.cli.combine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.landfall.cli.context.ToolContext;
+import io.landfall.cli.context.VerbLine;
+import io.landfall.deployer.terminal.Terminal;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CombineCommandTest {
+    private static final String CONTRACT = """
+            apiVersion: v3.1.0
+            kind: DataContract
+            id: sales
+            version: 1.0.0
+            status: active
+            schema:
+              - name: rows
+                properties:
+                  - {name: id, physicalName: Id, logicalType: integer, required: true, primaryKey: true}
+                  - {name: day, physicalName: Day, logicalType: date}
+                  - {name: note, physicalName: Note, logicalType: string}
+                  - {name: amount, physicalName: Amount, logicalType: number, physicalType: "decimal(18,2)"}
+            customProperties:
+              - {property: landfall.reading, value: ask}
+              - {property: landfall.unusual, value: ignore}
+            """;
+    private static final String HEADER = "Id,Day,Note,Amount\n";
+    private static final String MARCH = HEADER + "1,2026-03-01,a,10.00\n2,2026-03-02,b,20.00\n3,2026-03-03,c,30.00\n";
+    private static final String APRIL = HEADER + "4,2026-04-01,d,40.00\n5,2026-04-02,e,50.00\n";
+    private static final String REVISED = HEADER + "3,2026-03-03,c,35.00\n6,2026-03-04,f,60.00\n";
+
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+    private Optional<String> typed = Optional.empty();
+    private int files;
+
+    @TempDir
+    private Path root;
+
+    private void file(String name, String content) throws IOException {
+        Path file = root.resolve("in").resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, content);
+        Files.setLastModifiedTime(
+                file, FileTime.from(Instant.parse("2026-05-01T00:00:00Z").plusSeconds(files++)));
+    }
+
+    /** Takes properties such as {@code series: additions}. */
+    private static String contract(String... properties) {
+        return Stream.of(properties)
+                .map(property -> "  - {property: landfall." + property.replaceFirst(":", ", value:") + "}\n")
+                .collect(Collectors.joining("", CONTRACT, ""));
+    }
+
+    private JsonNode combineWith(String contract, int exitCode, String... more) throws IOException {
+        Files.writeString(root.resolve("sales.odcs.yaml"), contract);
+        return combine(
+                exitCode,
+                Stream.concat(Stream.of("--contract", "sales.odcs.yaml"), Stream.of(more))
+                        .toArray(String[]::new));
+    }
+
+    private JsonNode combine(int exitCode, String... more) throws IOException {
+        run(
+                exitCode,
+                Stream.concat(Stream.of("in", "--out", "all.csv", "--json"), Stream.of(more))
+                        .toArray(String[]::new));
+        return new ObjectMapper().readTree(out.toString(StandardCharsets.UTF_8));
+    }
+
+    private void run(int exitCode, String... arguments) {
+        out.reset();
+        err.reset();
+        Terminal terminal = new Terminal(
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8),
+                false,
+                false);
+        ToolContext context = new ToolContext(
+                root, root, root, "", terminal.out(), terminal.err(), Clock.systemUTC(), typed.isPresent());
+        int code = VerbLine.literal(new CombineCommand(
+                        context,
+                        terminal,
+                        new ByteArrayInputStream(typed.orElse("").getBytes(StandardCharsets.UTF_8))))
+                .setExecutionExceptionHandler((failure, command, parsed) -> terminal.report(failure))
+                .execute(arguments);
+        assertThat(code)
+                .as(() -> out.toString(StandardCharsets.UTF_8) + errors())
+                .isEqualTo(exitCode);
+    }
+
+    private String errors() {
+        return err.toString(StandardCharsets.UTF_8);
+    }
+
+    private List<String> lines(String name) throws IOException {
+        return Files.readAllLines(root.resolve(name));
+    }
+
+    private static JsonNode amount(JsonNode result) {
+        return result.get("columns").get(3);
+    }
+
+    private static List<String> texts(JsonNode list) {
+        return list.valueStream().map(JsonNode::asText).toList();
+    }
+
+    private List<String> parquet(String name) throws SQLException {
+        try (Connection duckdb = DriverManager.getConnection("jdbc:duckdb:")) {
+            return new io.landfall.publish.targets.Queries(duckdb)
+                    .texts("SELECT concat_ws('|', *COLUMNS(*)) FROM '" + root.resolve(name)
+                            + "' ORDER BY _file, _line");
+        }
+    }
+
+    @Test
+    void draftsAContractAndPrintsTheTotalsByMonth() throws IOException {
+        file("2026/march.csv", MARCH);
+        file("2026/april.csv", APRIL);
+
+        run(0, "in", "--out", "all.csv", "--yes");
+
+        assertThat(lines("all.csv"))
+                .containsExactly(
+                        "Id,Day,Note,Amount,_file,_line",
+                        "1,2026-03-01,a,10.00,2026/march.csv,2",
+                        "2,2026-03-02,b,20.00,2026/march.csv,3",
+                        "3,2026-03-03,c,30.00,2026/march.csv,4",
+                        "4,2026-04-01,d,40.00,2026/april.csv,2",
+                        "5,2026-04-02,e,50.00,2026/april.csv,3");
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .containsPattern("2026-03 +3 +60.00\n +2026-04 +2 +90.00\n +Total +5 +150.00")
+                .contains("Wrote 5 rows to all.csv");
+    }
+
+    @Test
+    void aRowNamesTheLineOnWhichItBeginsAndARejectedOneGoesBesideTheResult() throws Exception {
+        file(
+                "a.csv",
+                "Sales\n\n" + HEADER + "1,2026-03-01,\"two\nlines\",1.00\n2,2026-03-02,b,much\n\n3,2026-03-03,c,3.00\n"
+                        + IntStream.range(10, 60)
+                                .mapToObj(id -> id + ",2026-03-04,d,1.00\n")
+                                .collect(Collectors.joining()));
+
+        JsonNode result = combineWith(contract(), 0, "--out", "all.parquet");
+
+        assertThat(parquet("all.parquet"))
+                .startsWith("1|2026-03-01|two\nlines|1.00|a.csv|4", "3|2026-03-03|c|3.00|a.csv|8")
+                .endsWith("59|2026-03-04|d|1.00|a.csv|58");
+        assertThat(parquet("all.rejected.parquet")).singleElement().asString().startsWith("a.csv|6|Amount|much|");
+        assertThat(result.get("rejected").asInt()).isOne();
+
+        file("a.csv", MARCH);
+        combineWith(contract(), 0, "--out", "all.parquet");
+        assertThat(root.resolve("all.rejected.parquet")).doesNotExist();
+    }
+
+    @Test
+    void onlyTheRowsThatCountAreWrittenAlsoFromAPartThatFilesShare() throws Exception {
+        file("z-march.csv", MARCH);
+        file("april.csv", APRIL);
+        file("revised.csv", REVISED);
+        file("may.csv", HEADER + "7,2026-05-01,,70.00\n");
+
+        JsonNode result = combineWith(contract("series: overlapping"), 0);
+
+        assertThat(lines("all.csv").stream().skip(1))
+                .containsExactly(
+                        "1,2026-03-01,a,10.00,z-march.csv,2",
+                        "2,2026-03-02,b,20.00,z-march.csv,3",
+                        "3,2026-03-03,c,35.00,revised.csv,2",
+                        "6,2026-03-04,f,60.00,revised.csv,3",
+                        "4,2026-04-01,d,40.00,april.csv,2",
+                        "5,2026-04-02,e,50.00,april.csv,3",
+                        "7,2026-05-01,,70.00,may.csv,2");
+        assertThat(amount(result).get("total").asText()).isEqualTo("285.00");
+        assertThat(amount(result).get("months").get("2026-03").asText()).isEqualTo("125.00");
+    }
+
+    @Test
+    void aTotalOfSnapshotsIsThatOfTheLastDay() throws IOException {
+        file("a.csv", HEADER + "1,2026-03-30,x,10.00\n2,2026-03-30,y,20.00\n");
+        file("b.csv", HEADER + "1,2026-03-31,x,11.00\n2,2026-03-31,y,21.00\n");
+        file("c.csv", HEADER + "1,2026-04-01,x,5.00\n2,2026-04-01,y,6.00\n");
+
+        JsonNode result = combineWith(
+                contract("series: {kind: snapshots, date: rows}", "overview: {time: day, sums: [amount]}"), 0);
+
+        assertThat(result.get("rows").asInt()).isEqualTo(6);
+        assertThat(amount(result).get("total").asText()).isEqualTo("11.00");
+        assertThat(amount(result).get("months").get("2026-03").asText()).isEqualTo("32.00");
+    }
+
+    @Test
+    void meansAreWeightedAndLastValuesAreNotAddedUp() throws IOException {
+        file("march.csv", MARCH);
+
+        JsonNode mean = combineWith(contract("overview: {time: day, means: {amount: id}}"), 0);
+        JsonNode last = combineWith(contract("overview: {time: day, last: [amount]}"), 0);
+
+        assertThat(amount(mean).get("total").asText()).isEqualTo("23.33"); // 140 / 6
+        assertThat(amount(last).get("total").asText()).isEqualTo("30.00");
+    }
+
+    @Test
+    void amountsInDifferentUnitsHaveNoCommonTotal() throws IOException {
+        file("a.csv", HEADER + "1,2026-03-01,EUR,10.00\n2,2026-03-02,USD,1.00\n3,2026-03-03,eur,30.00\n");
+
+        JsonNode amount =
+                amount(combineWith(contract("overview: {time: day, sums: [amount], per: {amount: [note]}}"), 0));
+
+        assertThat(amount.get("total").isNull()).isTrue();
+        assertThat(amount.get("units")
+                        .valueStream()
+                        .map(unit -> unit.get("unit").asText() + " "
+                                + unit.get("total").asText()))
+                .containsExactly("EUR 40.00", "USD 1.00");
+    }
+
+    @Test
+    void withoutATerminalAQuestionStaysOpenAndItsFileIsMissing() throws IOException {
+        file("march.csv", MARCH);
+        file("revised.csv", REVISED);
+
+        JsonNode result = combineWith(contract("series: additions"), 3);
+
+        assertThat(amount(result).get("total").asText()).isEqualTo("60.00");
+        assertThat(texts(result.get("waiting"))).singleElement().asString().startsWith("revised.csv: ");
+        assertThat(result.get("questions")).hasSize(1);
+        assertThat(errors()).contains("lacks 1 file", "--yes");
+    }
+
+    @Test
+    void aPersonAnswersByNumberAndIsAskedAgainAfterATypingError() throws IOException {
+        file("march.csv", MARCH);
+        file("revised.csv", REVISED);
+        typed = Optional.of("");
+        combineWith(contract("series: additions"), 3);
+        String leaveOut = errors().lines()
+                .filter(line -> line.matches(" +\\d\\) .*"))
+                .reduce((one, next) -> next)
+                .orElseThrow();
+
+        typed = Optional.of("x\n9\n" + leaveOut.strip().charAt(0) + "\n");
+        JsonNode refusing = combineWith(contract("series: additions"), 0);
+        typed = Optional.of("\n");
+        JsonNode recommended = combineWith(contract("series: additions"), 0);
+
+        assertThat(amount(refusing).get("total").asText()).isEqualTo("60.00");
+        assertThat(texts(refusing.get("leftOut"))).containsExactly("revised.csv: left out by an answer");
+        assertThat(amount(recommended).get("total").asText()).isEqualTo("125.00");
+    }
+
+    @Test
+    void anAnswerReleasesAllItsFilesAndIsInTheSavedContract() throws IOException {
+        file("march.csv", MARCH);
+        file("april.csv", APRIL.replace("Amount", "Amounts"));
+        file("may.csv", HEADER.replace("Amount", "Amounts") + "7,2026-05-01,g,70.00\n");
+
+        JsonNode asked = combineWith(contract("series: additions"), 0, "--yes", "--save-contract", "saved.odcs.yaml");
+        JsonNode again = combine(0, "--contract", "saved.odcs.yaml");
+
+        assertThat(asked.get("questions")).hasSize(1);
+        assertThat(amount(asked).get("total").asText()).isEqualTo("220.00");
+        assertThat(again.get("questions")).isEmpty();
+        assertThat(amount(again)).isEqualTo(amount(asked));
+    }
+
+    @Test
+    void everyFileThatIsNotReadIsNamedAndTheExitCodeSaysSo() throws IOException {
+        file("march.csv", MARCH);
+        file("copy.csv", MARCH);
+        file("broken.csv", "\0\1\2");
+        file("notes.txt", "for the auditor");
+        Files.createSymbolicLink(root.resolve("in/link.csv"), root.resolve("in/march.csv"));
+
+        JsonNode result = combineWith(contract("series: additions"), 3, "--yes");
+
+        assertThat(texts(result.get("refused")).stream().map(text -> text.substring(0, text.indexOf(':'))))
+                .containsExactly("broken.csv", "link.csv", "notes.txt");
+        assertThat(texts(result.get("leftOut"))).singleElement().asString().contains("a copy of");
+        assertThat(amount(result).get("total").asText()).isEqualTo("60.00");
+    }
+
+    @Test
+    void theFolderStaysAsItIsAndNoTemporaryFileIsLeft() throws IOException {
+        file("march.csv", MARCH);
+        List<Path> before = stores();
+
+        combineWith(contract("after: delete"), 0);
+
+        try (Stream<Path> all = Files.walk(root)) {
+            assertThat(all.map(path -> root.relativize(path).toString()))
+                    .containsExactlyInAnyOrder("", "in", "in/march.csv", "sales.odcs.yaml", "all.csv");
+        }
+        assertThat(root.resolve("in/march.csv")).hasContent(MARCH);
+        assertThat(stores()).isEqualTo(before);
+    }
+
+    /** The temporary stores that were made for this test's folder. */
+    private List<Path> stores() throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (DirectoryStream<Path> all =
+                Files.newDirectoryStream(Path.of(System.getProperty("java.io.tmpdir")), "landfall-combine-*")) {
+            for (Path each : all) {
+                if (each.resolve("work/inbox/sales")
+                        .toFile()
+                        .getCanonicalFile()
+                        .toPath()
+                        .startsWith(root.toRealPath())) {
+                    found.add(each);
+                }
+            }
+        }
+        return found;
+    }
+
+    @Test
+    void resultsInTheFolderAreNeverReadAndItsOtherFilesNeverOverwritten() throws IOException {
+        file("march.csv", MARCH);
+        for (String result : List.of("all.xlsx", "all.parquet", "all.csv", "all.csv")) {
+            assertThat(combine(0, "--yes", "--out", "in/" + result).get("rows").asInt())
+                    .isEqualTo(3);
+        }
+
+        run(2, "in", "--out", "in/march.csv");
+
+        assertThat(errors()).contains("is one of the files to combine");
+        assertThat(root.resolve("in/march.csv")).hasContent(MARCH);
+    }
+
+    @Test
+    void aTextIsNoFormulaInCsvAndStaysExactInParquet() throws Exception {
+        file("=a.csv", HEADER + "1,2026-03-01,=1+1,-10.00\n");
+
+        combineWith(contract(), 0);
+        combineWith(contract(), 0, "--out", "all.parquet");
+
+        assertThat(lines("all.csv")).endsWith("1,2026-03-01,'=1+1,-10.00,'=a.csv,2");
+        assertThat(parquet("all.parquet")).containsExactly("1|2026-03-01|=1+1|-10.00|=a.csv|2");
+    }
+
+    @Test
+    void columnsThatSqlDerivesAreWritten() throws IOException {
+        file("march.csv", MARCH);
+        Files.writeString(
+                root.resolve("sales.sql"),
+                "CREATE VIEW result AS SELECT *, amount * 2 AS twice FROM input WHERE id > 1;");
+
+        combineWith(contract(), 0);
+
+        assertThat(lines("all.csv"))
+                .containsExactly(
+                        "Id,Day,Note,Amount,twice,_file,_line",
+                        "2,2026-03-02,b,20.00,40.00,march.csv,3",
+                        "3,2026-03-03,c,30.00,60.00,march.csv,4");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nowhere, all.csv, there is no folder",
+        "in/march.csv, all.csv, name the folder",
+        "in, all.pdf, must end with",
+        "in, nowhere/all.csv, can't be written",
+        "empty, all.csv, has no files"
+    })
+    void wrongArgumentsAreRefusedWithARemedy(String folder, String file, String message) throws IOException {
+        file("march.csv", MARCH);
+        Files.createDirectory(root.resolve("empty"));
+
+        run(2, folder, "--out", file);
+
+        assertThat(errors()).contains(message);
+    }
+}
