@@ -23,7 +23,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -148,17 +147,24 @@ public final class FileDates {
         return date.map(time -> format.format(time.atZone(zone))).orElse("");
     }
 
-    /** The unambiguous dates that names and title of a file have, for a draft. A bare year may be any number, and is left out. */
-    public static Map<DateSource, LocalDateTime> offered(
-            String path, Optional<TableLayout> layout, Map<String, String> parameters) {
-        Map<DateSource, LocalDateTime> dates = new EnumMap<>(DateSource.class);
-        for (DateSource source : DateSource.values()) {
-            List<DatedText> texts = texts(source, path, layout, parameters);
-            if (texts.size() == 1 && !texts.get(0).isBareYear()) {
-                unasked(texts, Map.of()).ifPresent(date -> dates.put(source, date));
-            }
-        }
-        return dates;
+    /**
+     * A date that a draft has found.
+     *
+     * @param value empty if it is ambiguous
+     * @param isBareYear whether it may as well be any number
+     */
+    public record Offered(Optional<LocalDateTime> value, boolean isBareYear) {}
+
+    /** The date that a file has in a place; of several sheets the latest, if each has one. */
+    public static Optional<Offered> offered(
+            DateSource source, String path, List<String> sheets, Map<String, String> titles) {
+        List<DatedText> texts = source == DateSource.SHEET
+                ? sheets.stream().map(sheet -> new DatedText(source, sheet)).toList()
+                : texts(source, path, Optional.empty(), titles);
+        return !texts.isEmpty() && texts.stream().allMatch(DatedText::hasDate)
+                ? Optional.of(
+                        new Offered(unasked(texts, Map.of()), texts.stream().anyMatch(DatedText::isBareYear)))
+                : Optional.empty();
     }
 
     /** A name with a space in place of each of its dates, months and years. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -79,6 +80,16 @@ public final class CleanNames {
         String name = NUMBERS_AROUND.matcher(clean).replaceAll("");
         name = FOREIGN.matcher(name).replaceAll("-");
         return name.isEmpty() || !Character.isLetter(name.charAt(0)) ? "dataset" : cut(name, LONGEST);
+    }
+
+    /** The same, with a number if the name is taken. */
+    public static String freeDataset(String stem, Predicate<String> isTaken) {
+        String clean = dataset(stem);
+        String name = clean;
+        for (int number = 2; isTaken.test(name); number++) {
+            name = cut(clean, LONGEST - 4) + "-" + number;
+        }
+        return name;
     }
 
     private static String cut(String text, int most) {

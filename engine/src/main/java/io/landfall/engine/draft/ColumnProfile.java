@@ -16,6 +16,7 @@ import java.math.BigDecimal;
 import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -61,7 +62,7 @@ final class ColumnProfile {
         TRAILING_ZERO
     }
 
-    final String header;
+    String header;
     final String unit;
     final NumberEvidence numbers = new NumberEvidence();
     final TimeEvidence times = new TimeEvidence();
@@ -78,6 +79,12 @@ final class ColumnProfile {
     /** The number of its field, from 1. */
     int position;
 
+    /** The index of its cells in a row; -1 if it has no field of its own. */
+    int field = -1;
+
+    /** The other headers that files have for it. */
+    final Set<String> aliases = new LinkedHashSet<>();
+
     /** Whether a workbook holds all values as texts on purpose. */
     boolean isHeldAsText;
 
@@ -93,14 +100,19 @@ final class ColumnProfile {
     private final Set<Long> keys = new HashSet<>();
     private final Set<Integer> shapes = new HashSet<>();
     private final int examined;
+    private final int maxShapes;
     private long seen;
     private boolean unique = true;
+
+    /** Whether rows of its table were not read. */
+    boolean isCut;
 
     /** A column of which the first {@code examined} values are all looked at. */
     ColumnProfile(String header, String unit, int examined) {
         this.header = header;
         this.unit = unit;
         this.examined = examined;
+        this.maxShapes = Math.min(MAX_SHAPES, 5 * examined);
     }
 
     void add(Row row, int field) {
@@ -115,8 +127,13 @@ final class ColumnProfile {
         add(cell, CellType.UNKNOWN);
     }
 
+    /** Notes that a table lacks the column. */
+    void addAbsence() {
+        count(Sign.EMPTY, true);
+    }
+
     private void add(String cell, CellType type) {
-        if (++seen > examined && seen % EVERY != 0 && (shapes.size() >= MAX_SHAPES || !shapes.add(shape(cell)))) {
+        if (++seen > examined && seen % EVERY != 0 && (shapes.size() >= maxShapes || !shapes.add(shape(cell)))) {
             return;
         }
         String text = SpelledValue.unwrapped(cell);
@@ -239,7 +256,7 @@ final class ColumnProfile {
         unique &= later.unique;
         isHeldAsText &= later.isHeldAsText || later.count(Sign.VALUE) == 0;
         cells.add(later.cells);
-        seen = Math.max(seen, later.seen);
+        isCut |= !later.isComplete();
         if (times.examples().isEmpty()) {
             order = later.order;
             later.times.examples().forEach(example -> times.add(example.time(), example.text()));
@@ -252,7 +269,7 @@ final class ColumnProfile {
 
     /** Whether every value was examined. */
     boolean isComplete() {
-        return seen <= examined;
+        return seen <= examined && !isCut;
     }
 
     /** Whether all values are different, as far as that was checked. */

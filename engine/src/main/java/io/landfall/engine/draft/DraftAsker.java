@@ -19,11 +19,20 @@ final class DraftAsker implements Decisions.Asker {
         this.questions = questions;
     }
 
-    @Override
-    public String ask(Question question) {
-        List<Choice> choices = question.choices().stream()
+    /** The answer that is preselected. */
+    static String likeliest(Question question) {
+        return choices(question).get(0).value();
+    }
+
+    private static List<Choice> choices(Question question) {
+        return question.choices().stream()
                 .filter(choice -> !choice.value().equals(Question.REFUSE))
                 .toList();
+    }
+
+    @Override
+    public String ask(Question question) {
+        List<Choice> choices = choices(question);
         return given.computeIfAbsent(
                 question.id() + choices.stream().map(Choice::value).sorted().toList(), any -> {
                     int chosen = questions.choose(

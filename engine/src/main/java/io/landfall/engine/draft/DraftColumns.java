@@ -2,22 +2,14 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.message.Phrases;
-import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.engine.draft.CleanNames.Heading;
 import io.landfall.engine.draft.ColumnDraft.Values;
 import io.landfall.engine.draft.ColumnProfile.Sign;
 import io.landfall.engine.layout.decision.Decisions;
-import io.landfall.engine.layout.header.CrossTable;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.HeaderKey;
-import io.landfall.engine.layout.spelling.DayOrder;
-import io.landfall.engine.layout.spelling.DecimalSign;
 import io.landfall.engine.value.Periods;
-import io.landfall.engine.value.TotalLabel;
-import io.landfall.format.record.CellType;
 import io.landfall.format.source.UnreadableFileException;
-import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,55 +19,41 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The columns of all files of a draft. Those with the same normalised header are one. */
+/** The columns of all files of a draft. Those with the same normalised header are one, and so are likely renames. */
 final class DraftColumns {
-    private static final int MAX_COLUMNS = 5_000;
     private static final int MAX_SYMBOLS = 20;
-    private static final int MIN_PERIODS = 3;
-    private static final int MIN_EXAMINED = 200;
-
-    /** Cells of a file that are all examined; fewer of a workbook, whose types say more. */
-    private static final int EXAMINED_CELLS = 1_000_000;
 
     private final Map<String, ColumnProfile> columns = new LinkedHashMap<>();
+    private final Map<ColumnProfile, ColumnProfile> mergedInto = new HashMap<>();
+    private final Map<String, ColumnProfile> byName = new HashMap<>();
     private final List<Integer> leftOut = new ArrayList<>();
     private final Questions questions;
-    private Optional<Boolean> unpivots = Optional.empty();
-    private boolean hasSheets;
+    private final boolean hasSheets;
 
-    DraftColumns(Questions questions) {
+    /** Merges the columns of some files, and decides how each file spells its values. The first file gives the order. */
+    DraftColumns(List<FileSample> files, Questions questions, Decisions decisions) throws UnreadableFileException {
         this.questions = questions;
+        this.hasSheets =
+                2 * files.stream().filter(file -> file.tables().size() > 1).count() >= files.size();
+        DraftHeaders headers = new DraftHeaders(files, questions);
+        DraftSpellings.decide(files, headers, decisions);
+        files.forEach(file -> file.tables().forEach(table -> add(table.columns(), headers)));
+        columns.forEach(headers::name);
     }
 
-    /** Adds a further sheet of a workbook. */
-    void addSheet(FoundTable table, Decisions decisions) throws IOException {
-        hasSheets = true;
-        add(table, decisions);
-    }
-
-    void add(FoundTable table, Decisions decisions) throws IOException {
-        List<String> names = table.names();
-        if (names.isEmpty()) {
-            throw new UnreadableFileException("empty", Message.of("draft.no-rows"));
-        }
-        if (names.size() > MAX_COLUMNS) {
-            throw new UnreadableFileException(
-                    "too-many-columns", Message.of("reading.many-columns").with("max", MAX_COLUMNS));
-        }
-        List<ColumnProfile> profiles = profiles(table);
-        decideSpellings(profiles, table.dialect().delimiter() != ';', decisions);
-        Map<String, Integer> seen = new HashMap<>();
+    private void add(List<ColumnProfile> profiles, DraftHeaders headers) {
         Set<ColumnProfile> absent = new HashSet<>(columns.values());
         boolean isFirst = columns.isEmpty();
         for (ColumnProfile profile : profiles) {
-            String key = HeaderKey.of(profile.header) + " " + profile.unpivot;
-            ColumnProfile earlier = columns.putIfAbsent(key + " " + seen.merge(key, 1, Integer::sum), profile);
+            ColumnProfile earlier = columns.putIfAbsent(headers.keyOf(profile), profile);
+            mergedInto.put(profile, earlier == null ? profile : earlier);
             if (earlier != null) {
                 earlier.absorb(profile);
                 absent.remove(earlier);
@@ -83,87 +61,18 @@ final class DraftColumns {
                 absent.add(profile);
             }
         }
-        absent.forEach(column -> column.add(""));
+        absent.forEach(ColumnProfile::addAbsence);
     }
 
-    private List<ColumnProfile> profiles(FoundTable table) throws IOException {
-        List<String> names = table.names();
-        int examined = EXAMINED_CELLS / (table.format().hasSheets() ? 20 : 1) / names.size();
-        ColumnProfile[] ofField = new ColumnProfile[names.size()];
-        for (int field = 0; field < ofField.length; field++) {
-            ofField[field] =
-                    new ColumnProfile(names.get(field), table.units().get(field), Math.max(MIN_EXAMINED, examined));
-            ofField[field].position =
-                    table.positions().isEmpty() ? field + 1 : table.positions().get(field);
-        }
-        List<ColumnProfile> profiles = new ArrayList<>(List.of(ofField));
-        List<Integer> periods = table.isGrid() ? CrossTable.periods(names) : List.of();
-        if (unpivots(periods.stream().map(names::get).toList())) {
-            unpivot(periods, ofField, profiles);
-        }
-        table.rows().read(row -> {
-            int fields = row.misquoted() || row.extent() > names.size() ? 0 : names.size();
-            for (int field = 0; field < fields; field++) {
-                ofField[field].add(row, field);
-            }
-            return true;
-        });
-        boolean typesNumbers = profiles.stream()
-                .anyMatch(column -> column.cells.has(CellType.NUMBER) || column.cells.has(CellType.DATE));
-        profiles.forEach(column -> column.isHeldAsText = column.cells.isAll(CellType.TEXT)
-                && (typesNumbers || (column.lengths.cardinality() == 1 && column.lengths.length() > 4)));
-        return profiles;
+    /** The field of a table that a column of the {@link #drafts} is read from. */
+    Optional<ColumnProfile> in(FileSample.Table table, String name) {
+        ColumnProfile merged = byName.get(name);
+        return table.columns().stream()
+                .filter(column -> column.field >= 0 && Objects.equals(mergedInto.get(column), merged))
+                .findFirst();
     }
 
-    /** The first table decides. */
-    private boolean unpivots(List<String> periods) {
-        if (unpivots.isEmpty()) {
-            unpivots = Optional.of(periods.size() >= MIN_PERIODS
-                    && questions.choose(
-                                    Message.of("sheet.cross").with("names", Phrases.first(periods, MIN_PERIODS)),
-                                    List.of(Message.of("sheet.cross.keep"), Message.of("sheet.cross.rows")),
-                                    0)
-                            == 1);
-        }
-        return unpivots.get();
-    }
-
-    /** Puts two columns in place of the periods and their totals. */
-    private static void unpivot(List<Integer> periods, ColumnProfile[] ofField, List<ColumnProfile> profiles) {
-        ColumnProfile period = new ColumnProfile("period", "", EXAMINED_CELLS);
-        ColumnProfile value = new ColumnProfile("value", "", EXAMINED_CELLS);
-        boolean areDays = periods.stream()
-                .allMatch(field -> Periods.firstDay(ofField[field].header).isPresent());
-        for (int field : periods) {
-            String header = ofField[field].header;
-            period.add(areDays ? Periods.firstDay(header).orElseThrow().toString() : header);
-            ofField[field] = value;
-        }
-        profiles.removeIf(column -> Periods.isPeriod(column.header) || TotalLabel.of(column.header) == TotalLabel.SURE);
-        for (ColumnProfile column : List.of(period, value)) {
-            column.unpivot = column.header;
-            profiles.add(column);
-        }
-    }
-
-    private static void decideSpellings(List<ColumnProfile> profiles, boolean prefersPoint, Decisions decisions)
-            throws UnreadableFileException {
-        List<ColumnProfile> numbers = ofKind(profiles, CellKind.NUMBER);
-        List<ColumnProfile> times = ofKind(profiles, CellKind.TIME);
-        DecimalSign signs =
-                new DecimalSign(numbers.stream().map(column -> column.numbers).toList(), prefersPoint, "", decisions);
-        DayOrder orders =
-                new DayOrder(times.stream().map(column -> column.times).toList(), "", decisions);
-        for (ColumnProfile column : numbers) {
-            column.decimal = signs.of(column.numbers, column.header, "");
-        }
-        for (ColumnProfile column : times) {
-            column.order =
-                    orders.of(column.times, column.header, Optional.empty()).orElse(DateOrder.DMY);
-        }
-    }
-
-    private static List<ColumnProfile> ofKind(Collection<ColumnProfile> profiles, CellKind kind) {
+    static List<ColumnProfile> ofKind(Collection<ColumnProfile> profiles, CellKind kind) {
         return profiles.stream()
                 .filter(column -> ColumnTypes.kind(column) == kind)
                 .toList();
@@ -228,8 +137,10 @@ final class DraftColumns {
                             || headers.getOrDefault(header, 0L) > 1
                             || !header.equals(column.header));
             String called = !first.isGrid() && ends.getOrDefault(lastStep(header), 0L) == 1 ? lastStep(header) : header;
+            String name = questions.name(names.column(called, position));
+            byName.put(name, column);
             drafts.add(new ColumnDraft(
-                    questions.name(names.column(called, position)),
+                    name,
                     header,
                     isUnclear ? position : 0,
                     Stream.concat(
@@ -245,7 +156,13 @@ final class DraftColumns {
                     decision.remark(),
                     isKey ? Values.KEY : decision.values(),
                     type.equals("string") ? List.of() : List.copyOf(column.missingWords),
-                    isUnclear ? List.of() : aliases(column.header, first, headers.keySet()),
+                    isUnclear
+                            ? List.of()
+                            : Stream.concat(
+                                            aliases(column.header, first, headers.keySet()).stream(),
+                                            column.aliases.stream())
+                                    .distinct()
+                                    .toList(),
                     column.unpivot,
                     type.equals("string") ? DraftTotals.fitnessAsCategory(column) : 0));
         }

@@ -2,173 +2,275 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.preset.SeriesDefaults;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
+import io.landfall.contract.internal.series.SeriesRules.Kind;
 import io.landfall.engine.date.FileDates;
-import io.landfall.engine.inspection.InspectContent;
-import io.landfall.engine.layout.decision.Decisions;
-import io.landfall.engine.trial.ContractTrial;
-import io.landfall.engine.trial.ContractTrial.SourceFile;
+import io.landfall.engine.draft.SeenFile.Span;
 import io.landfall.engine.value.Vocabulary;
-import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.stream.IntStream;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Proposes how files relate and where their date stands. Any kind but additions ends rows unasked, so all files that are compared
- * must show it. It proposes no key.
+ * Proposes how files relate and where their date stands. Each file is compared with the one before it by date, among those of its
+ * sender. Any kind but additions changes totals unasked, so nine in ten of these pairs must show it.
  */
 final class DraftSeries {
-    private static final int MAX_FILES = 5;
-    private static final long MAX_BYTES = 8 << 20;
-    private static final int MAX_CELLS = 100_000;
     private static final double MIN_AGREEMENT = 0.8;
     private static final double MIN_AGREEMENT_OF_SNAPSHOTS = 0.5;
 
+    /** So many rows that repeat exactly are no coincidence. */
+    private static final int MIN_REPEATED_ROWS = 20;
+
+    /** Two numbers may look like years by chance. */
+    private static final int MIN_YEARS = 3;
+
+    /** The rows of so many pairs are compared; fewer if their files must be read again. */
+    private static final int MAX_COMPARED = 30;
+
+    private static final int MAX_READ_AGAIN = 3;
+
     private final DatasetContract contract;
-    private final List<SourceFile> files;
-    private final List<Seen> seen = new ArrayList<>();
+    private final List<SeenFile> files;
+    private final List<List<SeenFile>> ofSenders;
+    private Kind kind = Kind.ADDITIONS;
+    private Optional<DateSource> date = Optional.empty();
 
-    private record Seen(SeenRows rows, Function<DateSource, Optional<LocalDateTime>> date) {}
+    /** A file and the next one. */
+    private record Pair(SeenFile earlier, SeenFile later) {
+        Span before() {
+            return earlier.span().orElseThrow();
+        }
 
-    private DraftSeries(DatasetContract contract, List<SourceFile> files) {
+        Span after() {
+            return later.span().orElseThrow();
+        }
+
+        boolean sharesDays() {
+            return !after().first().isAfter(before().last());
+        }
+
+        boolean goesOn() {
+            return after().last().isAfter(before().last());
+        }
+
+        /** Some rows of each that can be compared: all, or as many of the first. */
+        List<SeenRows> rows() {
+            SeenRows one = earlier.rowsLike(later);
+            SeenRows other = later.rowsLike(earlier);
+            int count = earlier.isWhole() && later.isWhole()
+                    ? Integer.MAX_VALUE
+                    : Math.min(one.rows().size(), other.rows().size());
+            return List.of(one.first(count), other.first(count));
+        }
+
+        boolean repeatsSharedDays() {
+            List<SeenRows> shared = rows().stream()
+                    .map(rows -> rows.between(after().first(), before().last()))
+                    .toList();
+            return shared.get(0).rows().size() > 1 && shared.get(0).agreement(shared.get(1)) >= MIN_AGREEMENT;
+        }
+    }
+
+    private DraftSeries(DatasetContract contract, List<SeenFile> files, List<List<SeenFile>> ofSenders) {
         this.contract = contract;
         this.files = files;
+        this.ofSenders = ofSenders;
     }
 
-    /** The value of {@code landfall.series}; empty if the files show nothing but additions. */
-    static Map<String, Object> of(DatasetContract contract, List<SourceFile> files) throws IOException {
-        boolean isRecording = contract.report()
-                .filter(report -> report.form().startsWith("recording"))
-                .isPresent();
-        DraftSeries series = new DraftSeries(contract, files);
-        return files.size() > 1 && !isRecording && series.read() ? series.propose() : Map.of();
+    static DraftSeries of(DatasetContract contract, List<SeenFile> files, DraftSenders senders) throws IOException {
+        DraftSeries series = new DraftSeries(contract, files, senders.series());
+        if (contract.overview().time().isEmpty()) {
+            series.date = series.placeOfDate();
+            series.kind =
+                    series.date.isPresent() && series.areSnapshots(series.date.get()) ? Kind.SNAPSHOTS : Kind.ADDITIONS;
+        } else {
+            series.compareDatedRows();
+        }
+        return series;
     }
 
-    /** Returns whether the first files could be read whole. */
-    private boolean read() throws IOException {
-        long maxRows = MAX_CELLS / contract.columns().size();
-        for (SourceFile file : files.stream()
-                .sorted(Comparator.comparing(SourceFile::name))
-                .limit(MAX_FILES)
-                .toList()) {
-            if (file.original().length() > MAX_BYTES) {
+    private void compareDatedRows() throws IOException {
+        List<Pair> pairs = pairs(file -> file.span().map(Span::last));
+        List<Pair> sharing = pairs.stream().filter(Pair::sharesDays).toList();
+        List<Pair> goingOn = sharing.stream().filter(Pair::goesOn).toList();
+        boolean overlap = !goingOn.isEmpty() && 2 * sharing.size() >= pairs.size();
+        if (overlap
+                && mostly(
+                        sharing,
+                        pair -> pair.after().first().equals(pair.before().first()))
+                && repeatSharedDays(goingOn)) {
+            kind = Kind.CUMULATIVE;
+        } else if (overlap
+                && mostly(pairs, Pair::sharesDays)
+                && mostly(
+                        sharing,
+                        pair -> !pair.after().first().isBefore(pair.before().first()))
+                && repeatSharedDays(goingOn)) {
+            kind = Kind.OVERLAPPING;
+        } else if (sharing.isEmpty()
+                && files.stream()
+                        .flatMap(file -> file.span().stream())
+                        .allMatch(span -> span.first().equals(span.last()))
+                && mostly(spread(pairs, MAX_COMPARED), this::listLevels)) {
+            kind = Kind.SNAPSHOTS;
+        } else if (mostly(pairs, Pair::sharesDays)) {
+            // A register has dates of its own, such as those of its entries.
+            date = placeOfDate()
+                    .filter(place -> mostly(spread(pairs(place), MAX_COMPARED), DraftSeries::repeatExactly));
+            kind = date.isPresent() ? Kind.SNAPSHOTS : Kind.ADDITIONS;
+            return;
+        }
+        date = Optional.of(DateSource.ROWS).filter(any -> kind != Kind.ADDITIONS);
+    }
+
+    private List<Pair> pairs(DateSource place) {
+        return pairs(file -> day(file, place));
+    }
+
+    /** Files without a date have no neighbours. */
+    private List<Pair> pairs(Function<SeenFile, Optional<LocalDate>> dateOf) {
+        List<Pair> pairs = new ArrayList<>();
+        for (List<SeenFile> ofSender : ofSenders) {
+            List<SeenFile> sorted = ofSender.stream()
+                    .flatMap(file -> dateOf.apply(file).map(day -> Map.entry(day, file)).stream())
+                    .sorted(Map.Entry.<LocalDate, SeenFile>comparingByKey()
+                            .thenComparing(file -> file.getValue().date().orElse(LocalDate.MIN)))
+                    .map(Map.Entry::getValue)
+                    .toList();
+            for (int i = 1; i < sorted.size(); i++) {
+                pairs.add(new Pair(sorted.get(i - 1), sorted.get(i)));
+            }
+        }
+        return pairs;
+    }
+
+    private static boolean mostly(List<Pair> pairs, Predicate<Pair> holds) {
+        int allowed = pairs.size() / 10;
+        return !pairs.isEmpty()
+                && pairs.stream().filter(holds.negate()).limit(allowed + 1L).count() <= allowed;
+    }
+
+    /** Some pairs from all times, the last among them. */
+    private static List<Pair> spread(List<Pair> pairs, int count) {
+        List<Pair> some = new ArrayList<>();
+        for (int i = 1; i <= Math.min(count, pairs.size()); i++) {
+            some.add(pairs.get(i * pairs.size() / Math.min(count, pairs.size()) - 1));
+        }
+        return some;
+    }
+
+    private static boolean repeatSharedDays(List<Pair> pairs) throws IOException {
+        if (pairs.stream()
+                .allMatch(pair -> pair.earlier().isWhole() && pair.later().isWhole())) {
+            return mostly(spread(pairs, MAX_COMPARED), Pair::repeatsSharedDays);
+        }
+        for (Pair pair : spread(pairs, MAX_READ_AGAIN)) {
+            if (!new Pair(pair.earlier().withMoreRows(), pair.later().withMoreRows()).repeatsSharedDays()) {
                 return false;
             }
-            ContractTrial trial;
-            try {
-                trial = ContractTrial.of(
-                        contract,
-                        file,
-                        new InspectContent(contract, Long.MAX_VALUE).inspect(file.original(), Decisions.Asker.ASSUME),
-                        maxRows);
-            } catch (UnreadableFileException e) {
-                return false; // landing reports it
-            }
-            if (trial.rows() > maxRows || trial.stored().kept().isEmpty()) {
-                return false;
-            }
-            Map<DateSource, LocalDateTime> dates = FileDates.offered(file.name(), trial.layout(), trial.parameters());
-            seen.add(new Seen(SeenRows.of(contract, trial), source -> Optional.ofNullable(dates.get(source))));
         }
         return true;
     }
 
-    private Map<String, Object> propose() {
-        Map<String, Object> series = new LinkedHashMap<>();
-        if (contract.overview().time().isEmpty()) {
-            Stream.of(DateSource.FILE, DateSource.FOLDER, DateSource.TITLE, DateSource.SHEET)
-                    .filter(this::datesAll)
-                    .findFirst()
-                    .ifPresent(source -> {
-                        seen.sort(Comparator.comparing(
-                                file -> file.date().apply(source).orElseThrow()));
-                        series.put(
-                                "kind",
-                                days(source) == seen.size() && always(this::areSnapshots) ? "snapshots" : "additions");
-                        series.put("date", source.name().toLowerCase(Locale.ROOT));
-                        series.put("dateColumn", SeriesDefaults.dateColumn(contract));
-                    });
-            return series;
-        }
-        seen.sort(Comparator.comparing(file -> file.rows().last()));
-        if (always((earlier, later) -> later.first().equals(earlier.first()) && repeatsAndGoesOn(earlier, later))) {
-            series.put("kind", "cumulative");
-        } else if (always(DraftSeries::repeatsAndGoesOn)) {
-            series.put("kind", "overlapping");
-            series.put("complete", true);
-        } else if (always((earlier, later) -> !day(earlier).equals(day(later)) && areSnapshots(earlier, later))) {
-            series.put("kind", "snapshots");
-        } else {
-            return Map.of();
-        }
-        series.put("date", "rows");
-        return series;
+    private Optional<DateSource> placeOfDate() {
+        boolean hasSheets =
+                files.stream().allMatch(file -> file.sample().tables().size() > 1);
+        return Stream.concat(
+                        Stream.of(DateSource.SHEET).filter(any -> hasSheets),
+                        Stream.of(DateSource.FILE, DateSource.FOLDER, DateSource.TITLE, DateSource.SHEET))
+                .filter(this::datesAll)
+                .findFirst();
     }
 
-    private static String day(SeenRows rows) {
-        return rows.last().replaceFirst("T.*", "");
+    /** A file without a date would be refused. One whose date is ambiguous asks. */
+    private boolean datesAll(DateSource place) {
+        List<FileDates.Offered> dates = files.stream()
+                .map(file -> file.sample().date(place))
+                .takeWhile(Optional::isPresent)
+                .map(Optional::orElseThrow)
+                .toList();
+        long days =
+                dates.stream().flatMap(each -> each.value().stream()).distinct().count();
+        return dates.size() == files.size()
+                && days >= (dates.stream().anyMatch(FileDates.Offered::isBareYear) ? MIN_YEARS : 2);
     }
 
-    private boolean datesAll(DateSource source) {
-        boolean isInPath = source == DateSource.FILE || source == DateSource.FOLDER;
-        return seen.stream().allMatch(file -> file.date().apply(source).isPresent())
-                && days(source) > 1
-                && (!isInPath
+    private static Optional<LocalDate> day(SeenFile file, DateSource place) {
+        return file.sample().date(place).flatMap(FileDates.Offered::value).map(LocalDateTime::toLocalDate);
+    }
+
+    private boolean areSnapshots(DateSource place) {
+        List<Pair> pairs = pairs(place);
+        boolean addsNothing = contract.overview().sums().isEmpty();
+        return (place != DateSource.SHEET
                         || files.stream()
-                                .allMatch(file -> FileDates.offered(file.name(), Optional.empty(), Map.of())
-                                        .containsKey(source)));
+                                .allMatch(file -> file.sample().tables().size() == 1))
+                && mostly(pairs, pair -> !day(pair.earlier(), place).equals(day(pair.later(), place)))
+                && mostly(
+                        spread(pairs, MAX_COMPARED), pair -> listLevels(pair) || (addsNothing && repeatExactly(pair)));
     }
 
-    private long days(DateSource source) {
-        return seen.stream()
-                .map(file -> file.date().apply(source).map(LocalDateTime::toLocalDate))
-                .distinct()
-                .count();
+    private static boolean repeatExactly(Pair pair) {
+        List<SeenRows> rows = pair.rows();
+        return rows.get(0).rows().size() >= MIN_REPEATED_ROWS && rows.get(0).equality(rows.get(1)) >= MIN_AGREEMENT;
     }
 
-    /** Paths that differ in more than their periods may be of several senders, whose files must not replace each other. */
-    private boolean always(BiPredicate<SeenRows, SeenRows> relation) {
-        return files.stream()
-                                .map(file -> FileDates.withoutPeriods(file.name()))
-                                .distinct()
-                                .count()
-                        == 1
-                && IntStream.range(1, seen.size())
-                        .allMatch(i -> relation.test(
-                                seen.get(i - 1).rows(), seen.get(i).rows()));
-    }
-
-    private static boolean repeatsAndGoesOn(SeenRows earlier, SeenRows later) {
-        SeenRows shared = earlier.between(later.first(), earlier.last());
-        return !earlier.first().isEmpty()
-                && later.first().compareTo(earlier.first()) >= 0
-                && later.last().compareTo(earlier.last()) > 0
-                && shared.rows().size() > 1
-                && shared.agreement(later.between(later.first(), earlier.last())) >= MIN_AGREEMENT;
-    }
-
-    /** Rents and wages hardly change either, and do add up. So a word must say that these numbers are levels. */
-    private boolean areSnapshots(SeenRows earlier, SeenRows later) {
+    /** Rents and wages hardly change either, and do add up. So a word must say that the numbers are levels, if there are any. */
+    private boolean listLevels(Pair pair) {
         Stream<String> words = Stream.concat(
-                Stream.of(files.get(0).name(), contract.dataset()),
+                Stream.of(pair.later().sample().name(), contract.title(), contract.dataset()),
                 contract.columns().stream()
                         .map(Column::source)
                         .filter(any -> contract.overview().sums().isEmpty()));
-        return words.anyMatch(text -> Vocabulary.occursIn(Vocabulary.Meaning.LEVEL, text))
-                && earlier.isList()
-                && later.isList()
-                && earlier.undated().agreement(later.undated()) >= MIN_AGREEMENT_OF_SNAPSHOTS;
+        if (!OverviewColumns.numbers(contract.columns()).isEmpty()
+                && words.noneMatch(text -> Vocabulary.occursIn(Vocabulary.Meaning.LEVEL, text))) {
+            return false;
+        }
+        List<SeenRows> rows = pair.rows().stream().map(SeenRows::undated).toList();
+        return rows.stream().allMatch(SeenRows::isList)
+                && rows.get(0).agreement(rows.get(1)) >= MIN_AGREEMENT_OF_SNAPSHOTS;
+    }
+
+    /** Whether a key would decide anything that the kind does not. */
+    boolean mayHaveKey() {
+        return kind == Kind.ADDITIONS || kind == Kind.OVERLAPPING;
+    }
+
+    /** None if the files show nothing but additions. */
+    List<Edit> edits(Questions questions) {
+        if (date.isEmpty()) {
+            return List.of();
+        }
+        Map<String, Object> series = new LinkedHashMap<>();
+        List<Edit> edits = new ArrayList<>();
+        series.put("kind", kind.name().toLowerCase(Locale.ROOT));
+        if (kind == Kind.OVERLAPPING) {
+            series.put("complete", true);
+        }
+        series.put("date", date.get().name().toLowerCase(Locale.ROOT));
+        if (date.get() != DateSource.ROWS) {
+            String column = questions.name(SeriesDefaults.dateColumn(contract));
+            series.put("dateColumn", column);
+            contract.overview().time().ifPresent(other -> edits.add(Edit.of("", Attribute.MONTH, column)));
+        }
+        edits.add(Edit.of("", Attribute.SERIES, series));
+        if (kind == Kind.SNAPSHOTS) {
+            edits.add(Edit.of("", Attribute.SUMS, "")); // stocks and balances add up within a date
+        }
+        return edits;
     }
 }

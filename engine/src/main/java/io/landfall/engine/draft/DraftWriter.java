@@ -49,16 +49,23 @@ final class DraftWriter {
     /**
      * The whole document.
      *
+     * @param folder gives the title; if it is empty, the first file does
      * @param leftOut numbers of the fields that have neither a name nor a value
      * @param month the column by whose months workbooks are written; without it each file has one
      */
-    String write(String dataset, List<ColumnDraft> columns, List<Integer> leftOut, Optional<String> month) {
+    String write(
+            String dataset, String folder, List<ColumnDraft> columns, List<Integer> leftOut, Optional<String> month) {
         yaml.setLength(0);
         // A file that is named by its date says nothing of its dataset, nor does the number of one among others.
         String source = kind.stem().matches(".*\\p{L}{2}.*") ? kind.stem().replaceFirst("[-_ .\\d]+$", "") : dataset;
-        String title = source.replace('_', ' ').replace('-', ' ').strip();
+        String title = (folder.isEmpty() ? source.replace('-', ' ') : folder)
+                .replace('_', ' ')
+                .strip();
         line("# Drafted from " + UntrustedText.line(kind.stem() + "." + kind.extension(), LONGEST_REMARK)
-                + ". Remarks show what this file contains; they are not rules.");
+                + (kinds.size() == 1
+                        ? ". Remarks show what this file contains; they are not rules."
+                        : " and " + (kinds.size() - 1)
+                                + " more. Remarks show what was read of them; they are not rules."));
         line("# docs/contracts.md explains every key.");
         line("apiVersion: v3.1.0");
         line("kind: DataContract");

@@ -16,29 +16,34 @@ import java.util.regex.Pattern;
  * @param stem the name without its extensions
  * @param extension such as {@code csv}; empty if there is none
  * @param packing the extension of a compressed file, such as {@code .gz}; empty if there is none
- * @param nested whether the name is a path with folders
  */
-public record FileKind(String stem, String extension, String packing, boolean nested) {
+public record FileKind(String stem, String extension, String packing) {
     private static final Pattern NAME = Pattern.compile("(.+?)(?:\\.([^.]+?))?(\\.(?i:gz|zst|bz2|zip))?");
 
     /** What still differs from file to file once the dates are gone: weeks, quarters, serial numbers and marks of copies. */
     private static final Pattern VARYING = Pattern.compile(
             "(?iu)\\((?:\\d+|copy|копия)\\)|(?<![\\p{L}\\d])(?:[qw]\\d\\d?|г|года?|\\d\\d?\\.\\d\\d)(?![\\p{L}\\d])|(?<=[-_.])\\d{3,}|(?<=\\p{L})\\d{4,}");
 
+    private static final Pattern DOCUMENT = Pattern.compile("(?is).*read[-_ ]?me.*|licen[cs]e(\\.txt)?"
+            + "|.*\\.(pdf|docx?|odt|rtf|pptx?|png|jpe?g|gif|svg|ya?ml|md|rst|lock|py|sh|r|sql|ipynb)");
+
     private static final List<String> TABLES =
             List.of("csv", "xlsx", "xlsm", "xls", "ods", "html", "htm", "xml", "dbf");
 
     static FileKind of(String path) {
         String last = path.substring(path.lastIndexOf('/') + 1);
-        boolean nested = last.length() < path.length();
         Matcher name = NAME.matcher(last);
         return name.matches()
                 ? new FileKind(
                         name.group(1),
                         Objects.requireNonNullElse(name.group(2), ""),
-                        Objects.requireNonNullElse(name.group(3), ""),
-                        nested)
-                : new FileKind(last, "", "", nested);
+                        Objects.requireNonNullElse(name.group(3), ""))
+                : new FileKind(last, "", "");
+    }
+
+    /** Whether its name shows that a file describes or accompanies tables, and is none. */
+    public static boolean isDocument(String path) {
+        return DOCUMENT.matcher(path.substring(path.lastIndexOf('/') + 1)).matches();
     }
 
     /** A file name without its extensions. */
@@ -65,15 +70,15 @@ public record FileKind(String stem, String extension, String packing, boolean ne
         return family(path).matches("(?isu)" + Pattern.quote(name) + "(\\P{L}.*)?");
     }
 
-    /** The globs that take such files, and the same table in any format that offices write. */
+    /** The globs that take such files, and the same table in any format that offices write, also in subfolders. */
     static List<String> patterns(List<FileKind> kinds, FileFormat format) {
-        String stem = kinds.stream().anyMatch(FileKind::nested) ? "**." : "*.";
+        String stem = "**.";
         String endings = "{" + String.join(",", TABLES) + "}";
         List<String> globs = new ArrayList<>(List.of(stem + endings, stem + endings.toUpperCase(Locale.ROOT)));
         for (FileKind kind : kinds) {
             globs.addAll(
-                    !kind.nested && kind.extension.equals(format.ending()) && kind.packing.isEmpty()
-                            ? format.patterns()
+                    kind.extension.equals(format.ending()) && kind.packing.isEmpty()
+                            ? format.patterns().stream().map(glob -> "*" + glob).toList()
                             : kind.patterns());
         }
         TABLES.forEach(ending -> globs.removeAll(List.of(stem + ending, stem + ending.toUpperCase(Locale.ROOT))));
@@ -81,7 +86,7 @@ public record FileKind(String stem, String extension, String packing, boolean ne
     }
 
     private List<String> patterns() {
-        String pattern = extension.matches("[\\p{L}\\p{N}_-]+") ? (nested ? "**." : "*.") + extension : "**";
+        String pattern = extension.matches("[\\p{L}\\p{N}_-]+") ? "**." + extension : "**";
         return packing.isEmpty() ? List.of(pattern) : List.of(pattern, pattern + packing);
     }
 }

@@ -18,6 +18,7 @@ import io.landfall.engine.layout.SheetHead;
 import io.landfall.engine.layout.TableFinder;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.TextHead;
+import io.landfall.engine.layout.header.TitleParameters;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.format.Formats;
@@ -40,8 +41,9 @@ import java.util.stream.IntStream;
  * @param dialect without the notation of values
  * @param ownNames the names without those of their groups; empty texts where these are not unique
  * @param units for each field what the row of units says
- * @param rows those of data
  * @param positions for each field of a sheet the number of its column, from 1; otherwise empty
+ * @param sheet its name; empty outside of workbooks
+ * @param titles what the lines above the header say
  */
 record FoundTable(
         FileFormat format,
@@ -50,49 +52,79 @@ record FoundTable(
         List<String> names,
         List<String> ownNames,
         List<String> units,
-        Grid rows,
-        List<Integer> positions) {
+        List<Integer> positions,
+        String sheet,
+        Map<String, String> titles) {
     private static final int MAX_SKIPPED = 1_000;
+    private static final Excerpt NO_END = new Excerpt(List.of(), List.of(), true, 0);
 
     private static final Pattern DECLARABLE =
             Pattern.compile("[^\\[\\].*]{1,100}(\\.[^\\[\\].*]{1,100}){0,9}(\\.\\*)?|\\*");
 
+    /**
+     * A table while its file is open.
+     *
+     * @param rows those of data, as far as they are read
+     * @param end what is known of the others
+     */
+    record Opened(FoundTable table, Grid rows, Excerpt end) {}
+
     /** The table of a sheet. */
-    static FoundTable of(FileFormat format, Sheet sheet, Decisions decisions) throws IOException {
+    static Opened of(FileFormat format, Sheet sheet, SampleSize size, Decisions decisions) throws IOException {
         SheetHead head = GuessedSheets.head(sheet, decisions);
-        return framed(
+        FoundTable table = framed(
                 format,
                 CsvDialect.DEFAULT,
                 head.frame(),
-                head.body(),
-                head.columns().stream().map(column -> column + 1).toList());
+                head.columns().stream().map(column -> column + 1).toList(),
+                sheet.name(),
+                head.parameters());
+        Excerpt read = size.isAll() ? NO_END : Excerpt.of(head.body(), size.bytes(), true);
+        return new Opened(table, TableFinder.rows(size.isAll() ? head.body() : read.grid(), head.frame()), read);
     }
 
     /** The table of an entry that is no workbook. */
-    static FoundTable of(Container container, int entry, FileKind name, String charset, Decisions decisions)
+    static Opened of(
+            Container container, int entry, FileKind name, String charset, SampleSize size, Decisions decisions)
             throws IOException {
         FileFormat format = Formats.recognise(container, entry);
         FileFormat named = name.extension().matches("(?i)jsonl|ndjson") ? FileFormat.JSON_LINES : FileFormat.CSV;
         Optional<RecordSource> records =
                 RecordSource.find(container, entry, format, texts(named, List.of()), decisions);
         if (records.isPresent()) {
-            return records(container, entry, records.get());
+            return records(container, entry, records.get(), size);
         }
-        TextHead head = TextHead.guess(() -> container.open(entry), charset, decisions);
+        Optional<TextEnds> ends =
+                size.isAll() ? Optional.empty() : Optional.of(new TextEnds(container, entry, size.bytes()));
+        TextHead head =
+                TextHead.guess(ends.map(TextEnds::head).orElse(() -> container.open(entry)), charset, decisions);
+        Frame frame = head.frame();
         Syntax syntax = head.text().syntax();
         CsvDialect dialect = CsvDialect.DEFAULT.in(head.text().charset());
-        return framed(
+        FoundTable table = framed(
                 format,
                 syntax.delimiter() == '\t' || syntax.delimiter() > ' '
                         ? dialect.withSigns(syntax.delimiter(), syntax.quote(), syntax.escape())
                         : dialect.withSigns('\t', '"', CsvDialect.NONE),
-                head.frame(),
-                head.text().grid(head.frame().bodyLine()),
-                List.of());
+                frame,
+                List.of(),
+                "",
+                TitleParameters.of(frame.titles()));
+        if (ends.isEmpty()) {
+            return new Opened(table, TableFinder.rows(head.text().grid(frame.bodyLine()), frame), NO_END);
+        }
+        Excerpt read =
+                ends.get().records(head.text(), frame.bodyLine(), frame.names().size());
+        return new Opened(table, TableFinder.rows(read.grid(), frame), read);
     }
 
     private static FoundTable framed(
-            FileFormat format, CsvDialect dialect, Frame frame, Grid body, List<Integer> positions) throws IOException {
+            FileFormat format,
+            CsvDialect dialect,
+            Frame frame,
+            List<Integer> positions,
+            String sheet,
+            Map<String, String> titles) {
         HeaderLayout header = new HeaderLayout(
                 !frame.header().isEmpty(),
                 (int) Math.min(frame.firstLine() - 1, MAX_SKIPPED),
@@ -105,18 +137,20 @@ record FoundTable(
                 frame.names(),
                 frame.ownNames(),
                 IntStream.range(0, frame.names().size()).mapToObj(frame::unit).toList(),
-                TableFinder.rows(body, frame),
-                positions);
+                positions,
+                sheet,
+                titles);
     }
 
-    private static FoundTable records(Container container, int entry, RecordSource source) {
+    private static Opened records(Container container, int entry, RecordSource source, SampleSize size)
+            throws IOException {
         Syntax syntax = source.syntax();
         List<String> names = source.names().stream()
                 .filter(name -> !HeaderKey.tidy(name).isEmpty())
                 .toList();
         DatasetContract cells = texts(source.format(), names);
-        Table table = new Table(entry, syntax, Lines.NONE, Fields.of(new int[0]), Map.of(), Optional.empty(), false);
-        return new FoundTable(
+        Table place = new Table(entry, syntax, Lines.NONE, Fields.of(new int[0]), Map.of(), Optional.empty(), false);
+        FoundTable table = new FoundTable(
                 source.format(),
                 syntax.kind() == Syntax.Kind.RECORDS
                                 && DECLARABLE.matcher(syntax.place()).matches()
@@ -126,8 +160,12 @@ record FoundTable(
                 names,
                 names,
                 Collections.nCopies(names.size(), ""),
-                new RecordGrid(() -> Formats.open(cells, container, source.format(), table)),
-                List.of());
+                List.of(),
+                "",
+                Map.of());
+        Grid rows = new RecordGrid(() -> Formats.open(cells, container, source.format(), place));
+        Excerpt read = size.isAll() || names.isEmpty() ? NO_END : Excerpt.of(rows, size.bytes(), false);
+        return new Opened(table, size.isAll() ? rows : read.grid(), read);
     }
 
     /** A contract that reads fields as texts. */

@@ -1,31 +1,31 @@
 package io.landfall.engine.draft;
 
-import io.landfall.contract.dataset.Column;
-import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.dataset.OverviewColumns;
-import io.landfall.contract.dataset.SummedHeaders;
-import io.landfall.engine.trial.ContractTrial;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.time.LocalDate;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
 import java.util.stream.IntStream;
 
-/** The rows of one file under a drafted contract, to compare them with those of another. */
+/** The rows of one file in their order, to compare them with those of another. */
 record SeenRows(List<Row> rows) {
     /** A revised number differs by no more than this share. */
     private static final double TOLERANCE = 0.15;
 
+    /** Among rows that differ only in their numbers, so many are searched for a pair. */
+    private static final int MAX_SEARCHED = 200;
+
     /**
      * One row.
      *
-     * @param time in ISO 8601, which sorts as text; empty if it has none
+     * @param day {@link LocalDate#MIN} if it has none
      * @param labels the other values that are no numbers
      */
-    record Row(String time, List<String> labels, List<Double> numbers) {
+    record Row(LocalDate day, List<String> labels, List<Double> numbers) {
         private boolean isNear(Row other) {
             return IntStream.range(0, numbers.size())
                     .allMatch(i ->
@@ -33,68 +33,54 @@ record SeenRows(List<Row> rows) {
         }
     }
 
-    static SeenRows of(DatasetContract contract, ContractTrial trial) {
-        int time = contract.overview().time().map(contract::indexOf).orElse(-1);
-        List<Column> numbers = OverviewColumns.numbers(contract.columns());
-        Map<Boolean, List<Integer>> isNumber = IntStream.range(
-                        0, contract.columns().size())
-                .filter(i -> i != time)
-                .boxed()
-                .collect(Collectors.partitioningBy(i -> numbers.contains(
-                                contract.columns().get(i))
-                        && !SummedHeaders.isCode(contract.columns().get(i).source())));
-        return new SeenRows(trial.stored().kept().stream()
-                .map(row -> new Row(
-                        time < 0 ? "" : row.get(time).orElse(""),
-                        isNumber.getOrDefault(false, List.of()).stream()
-                                .map(i -> row.get(i).orElse(""))
-                                .toList(),
-                        isNumber.getOrDefault(true, List.of()).stream()
-                                .map(i -> Double.valueOf(row.get(i).orElse("0")))
-                                .toList()))
-                .sorted(Comparator.comparing(Row::time))
-                .toList());
-    }
-
-    String first() {
-        return rows.get(0).time();
-    }
-
-    String last() {
-        return rows.get(rows.size() - 1).time();
-    }
-
-    SeenRows between(String first, String last) {
+    SeenRows between(LocalDate first, LocalDate last) {
         return new SeenRows(rows.stream()
-                .filter(row -> row.time().compareTo(first) >= 0 && row.time().compareTo(last) <= 0)
+                .filter(row -> !row.day().isBefore(first) && !row.day().isAfter(last))
                 .toList());
+    }
+
+    SeenRows first(int count) {
+        return new SeenRows(rows.subList(0, Math.min(count, rows.size())));
     }
 
     SeenRows undated() {
         return new SeenRows(rows.stream()
-                .map(row -> new Row("", row.labels(), row.numbers()))
+                .map(row -> new Row(LocalDate.MIN, row.labels(), row.numbers()))
                 .toList());
     }
 
-    /** Whether it lists different items at one time. */
+    /** Whether it lists different items; one in twenty may be there twice. */
     boolean isList() {
-        return rows.size() > 1
-                && first().equals(last())
-                && rows.stream().map(Row::labels).distinct().count() == rows.size();
+        return rows.size() > 1 && 20 * rows.stream().map(Row::labels).distinct().count() > 19L * rows.size();
+    }
+
+    /** The share of the rows of the longer one that both have exactly. */
+    double equality(SeenRows other) {
+        Set<Row> others = new HashSet<>(other.rows);
+        return share(rows.stream().filter(others::contains).count(), other);
     }
 
     /** The share of the rows of the longer one that both have, with nearly the same numbers. */
     double agreement(SeenRows other) {
-        Map<List<Object>, List<Row>> unpaired = new HashMap<>();
-        other.rows.forEach(row -> unpaired.computeIfAbsent(List.of(row.time(), row.labels()), any -> new ArrayList<>())
+        Map<List<Object>, Deque<Row>> unpaired = new HashMap<>();
+        other.rows.forEach(row -> unpaired.computeIfAbsent(List.of(row.day(), row.labels()), any -> new ArrayDeque<>())
                 .add(row));
         int pairs = 0;
         for (Row row : rows) {
-            List<Row> alike = unpaired.getOrDefault(List.<Object>of(row.time(), row.labels()), List.of());
-            Optional<Row> pair = alike.stream().filter(row::isNear).findFirst();
-            pair.ifPresent(alike::remove);
-            pairs += pair.isPresent() ? 1 : 0;
+            Iterator<Row> alike = unpaired.getOrDefault(List.<Object>of(row.day(), row.labels()), new ArrayDeque<>(0))
+                    .iterator();
+            for (int i = 0; i < MAX_SEARCHED && alike.hasNext(); i++) {
+                if (row.isNear(alike.next())) {
+                    alike.remove();
+                    pairs++;
+                    break;
+                }
+            }
         }
-        return pairs / (double) Math.max(rows.size(), other.rows.size());
+        return share(pairs, other);
+    }
+
+    private double share(long count, SeenRows other) {
+        return count / (double) Math.max(1, Math.max(rows.size(), other.rows.size()));
     }
 }

@@ -146,7 +146,7 @@ class ContractDraftTest {
 
         assertThat(draft.trial().rejected()).isZero();
         assertThat(draft.contract().dataset()).isEqualTo("sales");
-        assertThat(draft.contract().arrival().include()).endsWith("*.txt");
+        assertThat(draft.contract().arrival().include()).endsWith("**.txt");
         assertThat(draft.contract().csv().thousandsSeparator()).isEqualTo(' ');
         assertThat(draft.contract().reading().nullWords()).isEqualTo(Map.of("pieces", List.of("NA")));
         assertThat(draft.contract().columns())

@@ -7,6 +7,7 @@ import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.engine.layout.Reading;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -75,6 +76,51 @@ class DraftSeriesTest {
                                 items("shop 2011.csv", "Item,Price", "", 1),
                                 items("shop 2012.csv", "Item,Price", "", 2))))
                 .containsOnly("ADDITIONS MODIFIED");
+    }
+
+    @Test
+    void judgesByAllFilesInTheOrderOfTheirDates() throws IOException {
+        List<SourceFile> files = new ArrayList<>();
+        for (int last = 12; last < 18; last++) {
+            files.add(days("to " + last + " July 2025.csv", 10, last, 500));
+        }
+        assertThat(series(files.toArray(SourceFile[]::new))).isEqualTo("CUMULATIVE ROWS");
+
+        files.add(days("to 25 July 2025.csv", 10, 25, 900));
+        assertThat(series(files.toArray(SourceFile[]::new))).isEqualTo("ADDITIONS MODIFIED");
+    }
+
+    @Test
+    void comparesTheFilesOfEachSenderWithEachOther() throws IOException {
+        assertThat(series(
+                        days("north/2025-07-15.csv", 10, 15, 500),
+                        days("north/2025-07-18.csv", 10, 18, 500),
+                        days("south/2025-07-15.csv", 10, 15, 900),
+                        days("south/2025-07-18.csv", 10, 18, 900)))
+                .isEqualTo("CUMULATIVE ROWS");
+    }
+
+    @Test
+    void takesBareYearsForDatesOnceThereAreThree() throws IOException {
+        assertThat(series(
+                        items("rent 2021.csv", "Stall,Amount", "", 1),
+                        items("rent 2022.csv", "Stall,Amount", "", 2),
+                        items("rent 2023.csv", "Stall,Amount", "", 3)))
+                .isEqualTo("ADDITIONS FILE file_date");
+    }
+
+    @Test
+    void datesARegisterByItsNameAndNotByItsEntries() throws IOException {
+        String entries = IntStream.rangeClosed(10, 31)
+                .mapToObj(day -> "Kiosk " + day + ",2019-05-" + day + "\n")
+                .collect(Collectors.joining("", "Holder,Licensed on\n", ""));
+        DatasetContract contract = Reading.draft(
+                        Reading.file("2025-06.csv", Reading.utf8(entries)),
+                        Reading.file("2025-07.csv", Reading.utf8(entries.replace("Kiosk 15", "Stand 15"))))
+                .contract();
+
+        assertThat(contract.series().orElseThrow().kind()).isEqualTo(SeriesRules.Kind.SNAPSHOTS);
+        assertThat(contract.overview().time()).contains("file_date");
     }
 
     @Test

@@ -3,33 +3,183 @@ package io.landfall.engine.draft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.text.Glob;
 import io.landfall.engine.layout.Reading;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.IOException;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class FolderDraftTest {
+    private final ChosenAnswers questions = new ChosenAnswers(List.of(), Map.of());
+
     private static SourceFile file(String name, String text) {
         return Reading.file(name, Reading.utf8(text));
     }
 
-    private static FolderDraft draft(SourceFile... files) throws IOException {
-        return FolderDraft.of("Продажи", List.of(files), new ChosenAnswers(List.of(), Map.of()));
+    private static SourceFile file(String name, String header, int first, int last, IntFunction<String> row) {
+        return file(
+                name,
+                IntStream.rangeClosed(first, last)
+                        .mapToObj(row)
+                        .collect(Collectors.joining("\n", header + "\n", "\n")));
+    }
+
+    private FolderDraft draft(SourceFile... files) throws IOException {
+        return FolderDraft.of("Продажи", List.of(files), questions);
+    }
+
+    private DatasetContract contract(SourceFile... files) throws IOException {
+        FolderDraft folder = draft(files);
+        assertThat(folder.proposals()).hasSize(1);
+        assertThat(folder.unfit()).isEmpty();
+        return folder.proposals().get(0).draft().contract();
     }
 
     @Test
-    void hasTheColumnsOfAllFilesAndListsThoseThatAreNoTables() throws IOException {
+    void hasTheColumnsOfAllFilesAndListsThoseThatCannotBeRead() throws IOException {
         FolderDraft folder = draft(
                 file("a.csv", "Day,Shop,Amount,Bags\n2025-07-14,Mill,5,1\n"),
                 file("b.csv", ""),
-                file("c.csv", "Day,Shop,Amount,Boxes\n2025-08-14,Mill,6,2\n"));
+                file("README.txt", "What these files are, and who sends them.\n"),
+                file("notes.txt", "Ask the mill\nfor its figures\n"),
+                file("a.csv.sha256", "00"),
+                file(".~lock.a.csv#", "someone"),
+                file("old/c.csv", "Day,Shop,Amount,Boxes\n2025-08-14,Mill,6,2\n"));
 
         assertThat(folder.proposals()).hasSize(1);
-        assertThat(folder.proposals().get(0).draft().contract().columns())
+        assertThat(folder.proposals().get(0).files())
+                .extracting(SourceFile::name)
+                .containsExactly("a.csv", "old/c.csv");
+        DatasetContract contract = folder.proposals().get(0).draft().contract();
+        assertThat(contract.columns())
                 .extracting(Column::source)
                 .containsExactly("Day", "Shop", "Amount", "Bags", "Boxes");
+        assertThat(List.of(contract.dataset(), contract.title())).containsExactly("prodazhi", "Продажи");
         assertThat(folder.unfit()).extracting(FolderDraft.Unfit::name).containsExactly("b.csv");
+    }
+
+    @Test
+    void takesSubfoldersThatComeLater() throws IOException {
+        assertThat(contract(file("jan.csv", "Shop,Amount\nMill,5\n")).arrival().include())
+                .anyMatch(glob -> Glob.of(glob).matches("2025/dec.csv"));
+    }
+
+    @Test
+    void proposesEachKindOfTableByItself() throws IOException {
+        FolderDraft folder = draft(
+                file("bought 2025-07.csv", "Day,Supplier,Amount\n2025-07-14,Mill,5\n"),
+                file("bought 2025-08.csv", "Day,Supplier,Amount\n2025-08-14,Mill,6\n"),
+                file("sold 2025-07.csv", "Day,Customer,Amount\n2025-07-14,Inn,7\n"),
+                file("sold 2025-08.csv", "Day,Customer,Amount\n2025-08-14,Inn,8\n"),
+                file("sold 2025-09.csv", "Day,Till,Bags,Boxes,Amount\n2025-09-14,4,1,2,9\n"));
+
+        assertThat(folder.proposals())
+                .extracting(each ->
+                        each.draft().contract().dataset() + " " + each.files().size())
+                .containsExactly("prodazhi-sold 3", "prodazhi-bought 2");
+    }
+
+    @Test
+    void givesARenamedColumnItsMostFrequentHeaderAndTheOthersAsAliases() throws IOException {
+        DatasetContract contract = contract(
+                file("2025-06.csv", "Day,Suplier name,Amount\n2025-06-14,Mill,5\n"),
+                file("2025-07.csv", "Day,Supplier name,Amount\n2025-07-14,Farm,6\n"),
+                file("2025-08.csv", "Day,Supplier name,Amount\n2025-08-14,Inn,7\n"));
+
+        assertThat(contract.columns()).extracting(Column::source).containsExactly("Day", "Supplier name", "Amount");
+        assertThat(contract.reading().aliasesOf(contract.columns().get(1))).containsExactly("Suplier name");
+    }
+
+    @Test
+    void makesATextOfCodesWithLeadingZerosInAnyFile() throws IOException {
+        DatasetContract contract = contract(
+                file("a.csv", "Centre,Amount", 1, 900, row -> row % 9 + "," + row),
+                file("b.csv", "Centre,Amount", 1, 40_000, row -> (row == 39_000 ? "007" : row % 9) + "," + row));
+
+        assertThat(contract.columns().get(0).type()).isInstanceOf(ColumnType.Text.class);
+    }
+
+    @Test
+    void learnsDayAndMonthFromALaterFileOrFromTheFolders() throws IOException {
+        DatasetContract byFile = contract(
+                file("a.csv", "Day,Amount\n03/04/2025,5\n03/05/2025,6\n04/05/2025,6\n"),
+                file("b.csv", "Day,Amount\n04/28/2025,7\n"));
+        DatasetContract byFolder = contract(
+                file("2025-06-02/a.csv", "Day,Amount\n06/02/2025,5\n"),
+                file("2025-06-03/a.csv", "Day,Amount\n06/03/2025,7\n"));
+
+        assertThat(List.of(byFile, byFolder))
+                .extracting(each -> ((ColumnType.Date) each.columns().get(0).type()).format())
+                .containsOnly("MM/dd/yyyy");
+        assertThat(questions.asked()).isEmpty();
+    }
+
+    private static SourceFile sales(String name, int month, String prefix) {
+        return file(
+                name,
+                "Day,Invoice no,Line no,Amount",
+                10,
+                20,
+                day -> "2025-0" + month + "-" + day + "," + prefix + month + day + "," + day + "," + 3 * day);
+    }
+
+    @Test
+    void findsTheSendersInTheNamesAndTheKey() throws IOException {
+        DatasetContract contract = contract(
+                sales("Sales North June 2025.csv", 6, "N"),
+                sales("Sales North July 2025.csv", 7, "N"),
+                sales("Sales North July 2025 (corrected).csv", 7, "N"),
+                sales("lake_202506.csv", 6, "L"),
+                sales("lake_202507.csv", 7, "L"));
+
+        assertThat(contract.senders().names()).containsExactly("Sales North", "lake");
+        assertThat(contract.senders().ofPath("2026/Sales North May 2026.xlsx")).contains("Sales North");
+        assertThat(contract.fileRules().keys()).singleElement().asString().contains("invoice_no");
+    }
+
+    @Test
+    void takesNoCopiesForSendersAndNoItemsForKeys() throws IOException {
+        assertThat(contract(
+                                sales("first/2025-06.csv", 6, "N"),
+                                sales("first/2025-07.csv", 7, "N"),
+                                sales("final/2025-06.csv", 6, "N"),
+                                sales("final/2025-07.csv", 7, "N"))
+                        .senders()
+                        .all())
+                .isEmpty();
+        assertThat(contract(
+                                file("a.csv", "Day,Item code,Amount", 1, 30, row -> "2025-06-14,T" + row + ",5"),
+                                file("b.csv", "Day,Item code,Amount", 1, 30, row -> "2025-07-14,T" + row + ",9"))
+                        .fileRules()
+                        .keys())
+                .isEmpty();
+    }
+
+    @Test
+    void findsARollingWindowInFilesOfWhichItReadsOnlyTheEnds() throws IOException {
+        List<SourceFile> files = new ArrayList<>();
+        LocalDate start = LocalDate.of(2025, 1, 1);
+        for (int week = 0; week < 100; week++) {
+            files.add(file(
+                    start.plusDays(7 * week + 20) + ".csv",
+                    "Day,Ticket id,Amount",
+                    700 * week,
+                    700 * week + 2_099,
+                    row -> start.plusDays(row / 100) + ",T" + row + "," + row % 97));
+        }
+        DatasetContract contract = contract(files.toArray(SourceFile[]::new));
+
+        assertThat(contract.series().orElseThrow().kind()).isEqualTo(SeriesRules.Kind.OVERLAPPING);
+        assertThat(contract.fileRules().keys()).as("unread rows prove no key").isEmpty();
     }
 }

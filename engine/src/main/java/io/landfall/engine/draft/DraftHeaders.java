@@ -1,0 +1,144 @@
+package io.landfall.engine.draft;
+
+import io.landfall.contract.message.Message;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.header.HeaderHistory;
+import io.landfall.engine.layout.header.HeaderHistory.Match;
+import io.landfall.engine.layout.header.HeaderHistory.Spelling;
+import io.landfall.engine.layout.row.HeaderKey;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides which fields of several files are one column, and which of its headers the column gets. */
+final class DraftHeaders {
+    private static final int MAX_ALIASES = 50;
+    private static final int VALUES_OF_TABLE = 20;
+
+    private final Map<ColumnProfile, String> keys = new HashMap<>();
+
+    /** For each column, how many tables have each header. */
+    private final Map<String, Map<String, Integer>> headers = new HashMap<>();
+
+    private final List<FileSample.Table> tables = new ArrayList<>();
+
+    DraftHeaders(List<FileSample> files, Questions questions) {
+        files.forEach(file -> tables.addAll(file.tables()));
+        for (FileSample.Table table : tables) {
+            Map<String, Integer> seen = new HashMap<>();
+            for (ColumnProfile column : table.columns()) {
+                String key = HeaderKey.of(column.header) + " " + column.unpivot;
+                keys.put(column, key + " " + seen.merge(key, 1, Integer::sum));
+            }
+        }
+        if (files.size() > 1
+                && keys.values().stream().distinct().count() * tables.size() > keys.size()
+                && tables.stream()
+                        .allMatch(table -> table.found().dialect().header().present())) {
+            HeaderHistory history = HeaderHistory.of(files.stream()
+                    .flatMap(file -> file.tables().stream()
+                            .map(table -> new HeaderHistory.File(file.name(), file.dateOfPath(), fields(table))))
+                    .toList());
+            history.matches().forEach(match -> join(match, questions));
+        }
+        tables.forEach(table -> table.columns()
+                .forEach(column -> headers.computeIfAbsent(keyOf(column), any -> new LinkedHashMap<>())
+                        .merge(column.header, 1, Integer::sum)));
+    }
+
+    /** Where one sender writes a group above a header and another does not, both get the header without the group. */
+    static void dropGroups(List<FileSample> files) {
+        Set<String> plain = new HashSet<>();
+        for (FileSample file : files) {
+            file.found().names().stream()
+                    .filter(file.found().ownNames()::contains)
+                    .forEach(name -> plain.add(HeaderKey.of(name)));
+        }
+        for (FileSample file : files) {
+            for (FileSample.Table table : file.tables()) {
+                for (ColumnProfile column : table.columns()) {
+                    String own =
+                            column.field < 0 ? "" : table.found().ownNames().get(column.field);
+                    if (!own.isEmpty()
+                            && !own.equals(column.header)
+                            && plain.contains(HeaderKey.of(own))
+                            && !plain.contains(HeaderKey.of(column.header))) {
+                        column.header = own;
+                    }
+                }
+            }
+        }
+    }
+
+    private static List<HeaderHistory.Field> fields(FileSample.Table table) {
+        return table.columns().stream()
+                .map(column -> new HeaderHistory.Field(
+                        column.header,
+                        ColumnTypes.kind(column),
+                        table.rows().head().stream()
+                                .limit(column.field < 0 ? 0 : VALUES_OF_TABLE)
+                                .map(row -> row.text(column.field))
+                                .toList()))
+                .toList();
+    }
+
+    /** Among several new headers that are as similar, a person chooses. */
+    private void join(Match match, Questions questions) {
+        List<Spelling> candidates = Stream.concat(Stream.of(match.later()), match.rivals().stream())
+                .filter(later -> canJoin(match.earlier(), later))
+                .toList();
+        int chosen = candidates.size() < 2
+                ? 0
+                : questions.choose(
+                        Message.of("draft.continued")
+                                .with("column", Decisions.shown(match.earlier().header())),
+                        Stream.concat(
+                                        candidates.stream().map(later -> Message.text(Decisions.shown(later.header()))),
+                                        Stream.of(Message.of("draft.continued.none")))
+                                .toList(),
+                        0);
+        if (chosen < candidates.size()) {
+            String kept = keyOf(match.earlier());
+            String gone = keyOf(candidates.get(chosen));
+            keys.replaceAll((column, key) -> key.equals(gone) ? kept : key);
+        }
+    }
+
+    private boolean canJoin(Spelling earlier, Spelling later) {
+        List<String> both = List.of(keyOf(earlier), keyOf(later));
+        return tables.stream()
+                .allMatch(table -> table.columns().stream()
+                                .filter(column -> both.contains(keyOf(column)))
+                                .count()
+                        < 2);
+    }
+
+    private String keyOf(Spelling spelling) {
+        return keyOf(tables.get(spelling.files().get(0)).columns().get(spelling.field()));
+    }
+
+    /** Equal for the fields of one column. */
+    String keyOf(ColumnProfile field) {
+        return Objects.requireNonNull(keys.get(field));
+    }
+
+    /** Gives a column the header that most files have, the first of equals, and the others as aliases. */
+    void name(String key, ColumnProfile column) {
+        Map<String, Integer> counts = Objects.requireNonNull(headers.get(key));
+        column.header =
+                Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+        counts.keySet().stream()
+                .map(HeaderKey::tidy)
+                .filter(header -> !header.isEmpty() && !header.equals(HeaderKey.tidy(column.header)))
+                .filter(header -> key.endsWith(" 1"))
+                .limit(MAX_ALIASES)
+                .forEach(column.aliases::add);
+    }
+}

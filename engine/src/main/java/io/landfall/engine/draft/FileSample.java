@@ -1,0 +1,266 @@
+package io.landfall.engine.draft;
+
+import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.internal.series.SeriesRules.DateSource;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.date.FileDates;
+import io.landfall.engine.inspection.ZipContent;
+import io.landfall.engine.layout.GuessedSheets;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.header.CrossTable;
+import io.landfall.engine.trial.ContractTrial.SourceFile;
+import io.landfall.engine.value.Periods;
+import io.landfall.engine.value.TotalLabel;
+import io.landfall.format.Formats;
+import io.landfall.format.container.Container;
+import io.landfall.format.record.CellType;
+import io.landfall.format.sheet.Sheet;
+import io.landfall.format.source.ContentLimits;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a draft has read of one file: the headers of its tables, what their values are like, and some rows. */
+final class FileSample {
+    private static final int MAX_COLUMNS = 5_000;
+    private static final int MIN_EXAMINED = 200;
+    private static final int MIN_EXAMINED_OF_SAMPLE = 10;
+
+    private final SourceFile file;
+    private final String charset;
+    private final SampleSize size;
+    private final boolean unpivots;
+    private final List<Table> tables = new ArrayList<>();
+    private final List<Question> assumed = new ArrayList<>();
+    private final List<DraftCompanion> companions;
+    private final Optional<LocalDate> dateOfPath;
+    private final String series;
+
+    /** One table; a workbook may have several alike. */
+    record Table(FoundTable found, List<ColumnProfile> columns, Excerpt rows) {}
+
+    private FileSample(SourceFile file, String charset, SampleSize size, Decisions.Asker asker, boolean unpivots)
+            throws IOException {
+        this.file = file;
+        this.charset = charset;
+        this.size = size;
+        this.unpivots = unpivots;
+        Decisions decisions = new Decisions(Map.of(), question -> {
+            assumed.add(question);
+            return asker.ask(question);
+        });
+        try (Container container = Container.open(file.original(), ContentLimits.DEFAULT)) {
+            int entry = largestTable(container);
+            FileFormat format = Formats.recognise(container, entry);
+            if (format.hasSheets()) {
+                List<Sheet> sheets = GuessedSheets.of(Formats.book(format, container, entry));
+                for (Sheet sheet : sheets) {
+                    add(FoundTable.of(format, sheet, size.amongSheets(sheets.size()), decisions));
+                }
+            } else {
+                add(FoundTable.of(container, entry, FileKind.of(file.name()), charset, size, decisions));
+            }
+            companions = DraftCompanion.of(
+                    file.original(), container, found().dialect().charset());
+        }
+        dateOfPath = Stream.of(DateSource.FILE, DateSource.FOLDER)
+                .flatMap(source -> date(source).stream())
+                .flatMap(date -> date.value().stream())
+                .map(LocalDateTime::toLocalDate)
+                .findFirst();
+        series = FileDates.withoutPeriods(file.name());
+    }
+
+    /** Reads a file with the likeliest answer to each question. */
+    static FileSample read(SourceFile file, String charset, SampleSize size) throws IOException {
+        return new FileSample(file, charset, size, DraftAsker::likeliest, false);
+    }
+
+    /** Asks the questions of this file, and reads it again if an answer is not the assumed one. */
+    FileSample answered(Decisions.Asker asker, boolean intoRows) throws IOException {
+        boolean isSame = !intoRows;
+        for (int i = 0; isSame && i < assumed.size(); i++) {
+            isSame = asker.ask(assumed.get(i)).equals(DraftAsker.likeliest(assumed.get(i)));
+        }
+        return isSame ? this : new FileSample(file, charset, size, asker, intoRows);
+    }
+
+    /** The same tables with more rows, if the file has more and reads in the same way. */
+    List<Table> withMoreRows() throws IOException {
+        if (isWhole() || size.isAll()) {
+            return tables;
+        }
+        List<Table> more;
+        try {
+            more = read(file, charset, SampleSize.COMPARED).tables;
+        } catch (UnreadableFileException e) {
+            return tables; // landing reports what is wrong with the rest
+        }
+        List<Table> longer = new ArrayList<>(tables);
+        for (int i = 0; i < Math.min(more.size(), tables.size()); i++) {
+            Table table = tables.get(i);
+            if (more.get(i).found().names().equals(table.found().names())) {
+                longer.set(
+                        i, new Table(table.found(), table.columns(), more.get(i).rows()));
+            }
+        }
+        return longer;
+    }
+
+    /** Of a zip, the likely table with the most bytes at its start. */
+    private static int largestTable(Container container) throws IOException {
+        List<Container.Entry> entries = ZipContent.likelyTables(container.entries());
+        if (entries.isEmpty()) {
+            throw new UnreadableFileException("no-entries", Message.of("zip.empty"));
+        }
+        int best = entries.get(0).number();
+        long most = -1;
+        for (Container.Entry entry : entries.subList(0, entries.size() == 1 ? 0 : Math.min(entries.size(), 100))) {
+            if (FileKind.isDocument(entry.name()) || entry.name().matches("(?is).*\\.zip")) {
+                continue;
+            }
+            if (container.document(entry.number()) != Container.Document.NONE) {
+                best = most < 0 ? entry.number() : best;
+                most = Math.max(most, 0);
+                continue;
+            }
+            try (InputStream in = container.open(entry.number())) {
+                int length = in.readNBytes(1 << 20).length;
+                best = length > most ? entry.number() : best;
+                most = Math.max(most, length);
+            }
+        }
+        return best;
+    }
+
+    private void add(FoundTable.Opened opened) throws IOException {
+        FoundTable table = opened.table();
+        int width = table.names().size();
+        if (width == 0) {
+            throw new UnreadableFileException("empty", Message.of("draft.no-rows"));
+        }
+        if (width > MAX_COLUMNS) {
+            throw new UnreadableFileException(
+                    "too-many-columns", Message.of("reading.many-columns").with("max", MAX_COLUMNS));
+        }
+        ColumnProfile[] ofField = profiles(table);
+        List<ColumnProfile> profiles = new ArrayList<>(List.of(ofField));
+        if (unpivots) {
+            unpivot(periods(table), ofField, profiles);
+        }
+        Excerpt.Builder kept = new Excerpt.Builder(size.isAll() ? SampleSize.COMPARED.bytes() / 4 : Long.MAX_VALUE);
+        opened.rows().read(row -> {
+            if (!row.misquoted() && row.extent() <= width) {
+                kept.add(row);
+                for (int field = 0; field < width && size.cells() > 0; field++) {
+                    ofField[field].add(row, field);
+                }
+            }
+            return true;
+        });
+        boolean typesNumbers = profiles.stream()
+                .anyMatch(column -> column.cells.has(CellType.NUMBER) || column.cells.has(CellType.DATE));
+        for (ColumnProfile column : profiles) {
+            column.isCut = !opened.end().isWhole();
+            column.isHeldAsText = column.cells.isAll(CellType.TEXT)
+                    && (typesNumbers || (column.lengths.cardinality() == 1 && column.lengths.length() > 4));
+        }
+        tables.add(new Table(table, profiles, kept.build().endingAs(opened.end())));
+    }
+
+    private ColumnProfile[] profiles(FoundTable table) {
+        List<String> names = table.names();
+        // The types of a workbook's cells say more than their texts.
+        int examined = size.isAll()
+                ? Math.max(MIN_EXAMINED, size.cells() / (table.format().hasSheets() ? 20 : 1) / names.size())
+                : Math.max(MIN_EXAMINED_OF_SAMPLE, size.cells() / names.size());
+        ColumnProfile[] ofField = new ColumnProfile[names.size()];
+        for (int field = 0; field < ofField.length; field++) {
+            ofField[field] = new ColumnProfile(names.get(field), table.units().get(field), examined);
+            ofField[field].field = field;
+            ofField[field].position =
+                    table.positions().isEmpty() ? field + 1 : table.positions().get(field);
+        }
+        return ofField;
+    }
+
+    /** The fields whose headers are periods. */
+    static List<Integer> periods(FoundTable table) {
+        return table.isGrid() ? CrossTable.periods(table.names()) : List.of();
+    }
+
+    /** Puts two columns in place of the periods and their totals. */
+    private void unpivot(List<Integer> periods, ColumnProfile[] ofField, List<ColumnProfile> profiles) {
+        ColumnProfile period = new ColumnProfile("period", "", SampleSize.ALL.cells());
+        ColumnProfile value = new ColumnProfile("value", "", Math.max(MIN_EXAMINED, size.cells()));
+        boolean areDays = periods.stream()
+                .allMatch(field -> Periods.firstDay(ofField[field].header).isPresent());
+        for (int field : periods) {
+            String header = ofField[field].header;
+            period.add(areDays ? Periods.firstDay(header).orElseThrow().toString() : header);
+            ofField[field] = value;
+        }
+        profiles.removeIf(column -> Periods.isPeriod(column.header) || TotalLabel.of(column.header) == TotalLabel.SURE);
+        for (ColumnProfile column : List.of(period, value)) {
+            column.unpivot = column.header;
+            profiles.add(column);
+        }
+    }
+
+    SourceFile file() {
+        return file;
+    }
+
+    String name() {
+        return file.name();
+    }
+
+    List<Table> tables() {
+        return tables;
+    }
+
+    /** The first table. */
+    FoundTable found() {
+        return tables.get(0).found();
+    }
+
+    List<DraftCompanion> companions() {
+        return companions;
+    }
+
+    /** Whether it has all rows of the file. */
+    boolean isWhole() {
+        return tables.stream().allMatch(table -> table.rows().isWhole());
+    }
+
+    long rows() {
+        return tables.stream().mapToLong(table -> table.rows().rows()).sum();
+    }
+
+    /** The date that stands in a place outside of the rows. */
+    Optional<FileDates.Offered> date(DateSource source) {
+        return FileDates.offered(
+                source,
+                file.name(),
+                tables.stream().map(table -> table.found().sheet()).toList(),
+                found().titles());
+    }
+
+    /** The date in its name, or else in those of its folders. */
+    Optional<LocalDate> dateOfPath() {
+        return dateOfPath;
+    }
+
+    /** Its path without periods, which the files of one series have in common. */
+    String series() {
+        return series;
+    }
+}

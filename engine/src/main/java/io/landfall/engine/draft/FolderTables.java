@@ -1,0 +1,183 @@
+package io.landfall.engine.draft;
+
+import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.layout.InboxNames;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.draft.FolderDraft.Unfit;
+import io.landfall.engine.inspection.ChecksumFile;
+import io.landfall.engine.trial.ContractTrial.SourceFile;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The files of a folder, sorted by the kinds of their tables. It reads every header, and of the values 4 MB in all, but at least 8 KB
+ * and 120 lines of each file. A single file is read whole.
+ *
+ * @param kinds the one with the most files first
+ * @param unfit the files that should be tables, and can't be read
+ * @param others the paths of descriptions, companions and the like
+ */
+public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> others) {
+    private static final Logger LOG = LoggerFactory.getLogger(FolderTables.class);
+
+    /** Each thread may hold a whole workbook. */
+    private static final int MAX_THREADS = 4;
+
+    /** The files with one kind of table. */
+    public static final class Kind {
+        private final List<FileSample> samples;
+
+        private Kind(List<FileSample> samples) {
+            this.samples = samples;
+        }
+
+        /** The oldest first. */
+        public List<SourceFile> files() {
+            return samples.stream().map(FileSample::file).toList();
+        }
+
+        /** The file whose spelling the contract declares: the oldest in the most frequent format and dialect. */
+        public SourceFile lead() {
+            return leadSample().file();
+        }
+
+        private FileSample leadSample() {
+            Map<List<Object>, Integer> counts = new HashMap<>();
+            samples.forEach(file -> counts.merge(spelling(file), 1, Integer::sum));
+            return Collections.max(
+                    samples,
+                    Comparator.comparing((FileSample file) -> file.rows() > 0)
+                            .thenComparing(file -> counts.getOrDefault(spelling(file), 0)));
+        }
+
+        private static List<Object> spelling(FileSample file) {
+            return List.of(file.found().format(), file.found().dialect());
+        }
+
+        /** What most of its files are called, to distinguish it from other kinds; empty if their paths have only dates. */
+        public String name() {
+            Map<String, Long> counts = samples.stream()
+                    .map(file -> FileKind.family(file.name().replaceFirst("(?s).*/", "")))
+                    .collect(Collectors.groupingBy(name -> name, Collectors.counting()));
+            String name = Collections.max(
+                            counts.entrySet(),
+                            Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+                    .getKey();
+            String path = samples.get(0).name();
+            String folder = path.substring(0, path.indexOf('/') + 1);
+            boolean hasFolder = !folder.isEmpty()
+                    && samples.stream()
+                            .allMatch(file -> file.name().startsWith(folder)
+                                    && file.series().startsWith(folder));
+            return hasFolder ? folder.substring(0, folder.length() - 1) : name;
+        }
+
+        /** Drafts their contract, without trying it. This can be done once. */
+        public ContractDraft draft(String dataset, String title, Questions questions) throws IOException {
+            FileSample lead = leadSample();
+            List<FileSample> files = Stream.concat(
+                            Stream.of(lead), samples.stream().filter(file -> !file.equals(lead)))
+                    .toList();
+            String yaml = TableDraft.document(files, dataset, title, questions);
+            return new ContractDraft(yaml, ContractDraft.read(yaml), List.of(), List.of());
+        }
+    }
+
+    /** Reads files whose names are their paths below the folder. One that can't be read stops nothing. */
+    public static FolderTables read(List<SourceFile> all) throws InterruptedIOException {
+        List<SourceFile> files = new ArrayList<>();
+        List<String> others = new ArrayList<>();
+        for (SourceFile file :
+                all.stream().sorted(Comparator.comparing(SourceFile::name)).toList()) {
+            if (FileKind.isDocument(file.name())) {
+                others.add(file.name());
+            } else if (ChecksumFile.Kind.of(file.name()).isEmpty()
+                    && Stream.of(file.name().split("/", -1)).noneMatch(InboxNames::isIgnored)) {
+                files.add(file);
+            }
+        }
+        List<Unfit> unfit = new ArrayList<>();
+        List<FileSample> samples = samples(files, unfit);
+        if (samples.stream().anyMatch(file -> !isProse(file))) {
+            samples.stream().filter(FolderTables::isProse).forEach(file -> others.add(file.name()));
+            samples.removeIf(FolderTables::isProse);
+        }
+        DraftHeaders.dropGroups(samples);
+        return new FolderTables(TableKinds.of(samples).stream().map(Kind::new).toList(), unfit, others);
+    }
+
+    private static boolean isProse(FileSample file) {
+        return FileKind.of(file.name()).extension().matches("(?i)txt|log|")
+                && file.found().names().size() == 1;
+    }
+
+    private static List<FileSample> samples(List<SourceFile> files, List<Unfit> unfit) throws InterruptedIOException {
+        SampleSize size = SampleSize.amongFiles(files.size());
+        ExecutorService threads = Executors.newFixedThreadPool(
+                Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()));
+        try {
+            List<Future<FileSample>> reading = files.stream()
+                    .map(file -> threads.submit(() -> FileSample.read(file, CsvDialect.FIND_CHARSET, size)))
+                    .toList();
+            List<FileSample> samples = new ArrayList<>();
+            for (int i = 0; i < files.size(); i++) {
+                try {
+                    samples.add(reading.get(i).get());
+                } catch (ExecutionException e) {
+                    unfit.add(new Unfit(files.get(i).name(), reason(files.get(i).name(), e)));
+                }
+            }
+            return samples;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the draft was stopped");
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static Message reason(String file, ExecutionException failure) {
+        Throwable cause = failure.getCause();
+        if (cause instanceof Error error) {
+            throw error;
+        }
+        if (cause instanceof UnreadableFileException unreadable) {
+            return unreadable.coded();
+        }
+        if (cause instanceof IOException) {
+            return Message.of("draft.unreadable").with("error", String.valueOf(cause));
+        }
+        LOG.error("the search for the table of {} failed", file, cause);
+        return Message.of("reading.defect").with("error", String.valueOf(cause));
+    }
+
+    /** The title for a kind: that of the folder, and with several kinds what distinguishes it from the others. */
+    public String title(String folder, Kind kind) {
+        if (kinds.size() == 1
+                || (kind.equals(kinds.get(0))
+                        && kind.samples.size() > 2 * kinds.get(1).samples.size())) {
+            return folder;
+        }
+        boolean isClear = !kind.name().isEmpty()
+                && kinds.stream()
+                                .filter(other -> other.name().equalsIgnoreCase(kind.name()))
+                                .count()
+                        == 1;
+        return isClear ? folder + " - " + kind.name() : folder + " " + (kinds.indexOf(kind) + 1);
+    }
+}

@@ -1,0 +1,119 @@
+package io.landfall.engine.draft;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.ReportBinding;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.ContractEditor;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.edit.Edits;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.layout.decision.Decisions;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.YearMonth;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Drafts the contract for files that have one kind of table. */
+final class TableDraft {
+    private static final int MAX_MONTHLY_ROWS = 100_000;
+    private static final int MIN_PERIODS = 3;
+
+    private TableDraft() {}
+
+    /**
+     * The document. The first file gives the declared spelling. The samples can't be used again.
+     *
+     * @param title empty: taken from the first file's name
+     */
+    static String document(List<FileSample> samples, String dataset, String title, Questions questions)
+            throws IOException {
+        DraftAsker asker = new DraftAsker(questions);
+        List<FileSample> files = answered(samples, asker, questions);
+        DraftHeaders.dropGroups(files);
+        DraftColumns columns = new DraftColumns(files, questions, new Decisions(Map.of(), asker));
+        FoundTable first = files.get(0).found();
+        Set<String> open = new TreeSet<>(asker.open());
+        if (first.dialect().delimiter() == ';' && columns.lacksDecimalSign()) {
+            open.add(Question.Kind.DECIMAL.topic(""));
+        }
+        DraftWriter writer = new DraftWriter(
+                files.stream().map(file -> FileKind.of(file.name())).toList(),
+                first,
+                columns.withNotation(first.dialect()),
+                open,
+                files.stream()
+                        .map(FileSample::companions)
+                        .filter(companions -> !companions.isEmpty())
+                        .findFirst()
+                        .orElse(List.of()));
+        List<ColumnDraft> drafts = columns.drafts(first);
+        DatasetContract plain =
+                ContractDraft.read(writer.write(dataset, title, drafts, columns.leftOut(), Optional.empty()));
+        List<SeenFile> seen =
+                files.stream().map(file -> new SeenFile(file, columns, plain)).toList();
+        String yaml = writer.write(dataset, title, drafts, columns.leftOut(), monthColumn(plain, seen.get(0)));
+        boolean isRecording = plain.report()
+                .filter(report -> report.form().startsWith("recording"))
+                .isPresent();
+        return files.size() == 1 || isRecording ? yaml : withRelations(yaml, plain, seen, questions);
+    }
+
+    /** The first table decides whether periods become rows. */
+    private static List<FileSample> answered(List<FileSample> samples, DraftAsker asker, Questions questions)
+            throws IOException {
+        FileSample lead = samples.get(0).answered(asker, false);
+        List<String> periods = FileSample.periods(lead.found()).stream()
+                .map(lead.found().names()::get)
+                .toList();
+        boolean unpivots = periods.size() >= MIN_PERIODS
+                && questions.choose(
+                                Message.of("sheet.cross").with("names", Phrases.first(periods, MIN_PERIODS)),
+                                List.of(Message.of("sheet.cross.keep"), Message.of("sheet.cross.rows")),
+                                0)
+                        == 1;
+        List<FileSample> files = new ArrayList<>();
+        for (FileSample sample : samples) {
+            files.add(files.isEmpty() && !unpivots ? lead : sample.answered(asker, unpivots));
+        }
+        return files;
+    }
+
+    /** The report's column of dates, if the table is no recording, and gives a few monthly workbooks of a handy size. */
+    private static Optional<String> monthColumn(DatasetContract contract, SeenFile first) {
+        return contract.report()
+                .filter(report -> report.form().equals(ReportBinding.TABLE_FORM)
+                        && first.sample().rows() <= MAX_MONTHLY_ROWS)
+                .map(report -> report.columns().get("time"))
+                .filter(time -> first.span()
+                        .filter(span ->
+                                ChronoUnit.MONTHS.between(YearMonth.from(span.first()), YearMonth.from(span.last()))
+                                        < 12)
+                        .isPresent());
+    }
+
+    /** Adds what only several files show. */
+    private static String withRelations(
+            String yaml, DatasetContract contract, List<SeenFile> files, Questions questions) throws IOException {
+        DraftSenders senders = DraftSenders.of(contract, files);
+        DraftSeries series = DraftSeries.of(contract, files, senders);
+        List<Edit> edits = new ArrayList<>(senders.edits());
+        edits.addAll(series.edits(questions));
+        if (series.mayHaveKey()) {
+            DraftKey.of(contract, files).ifPresent(key -> edits.add(Edit.of("", Attribute.KEY, List.of(key))));
+        }
+        if (edits.isEmpty()) {
+            return yaml;
+        }
+        ContractEditor editor = new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
+        Edits.apply(edits, editor);
+        return new String(editor.document(), StandardCharsets.UTF_8);
+    }
+}

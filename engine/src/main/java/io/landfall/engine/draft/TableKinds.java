@@ -1,0 +1,101 @@
+package io.landfall.engine.draft;
+
+import io.landfall.engine.layout.row.HeaderKey;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Groups files by the kind of their table. Files with mostly the same headers are of one kind. Fewer common headers suffice where
+ * one file follows the other, since columns drift over time.
+ */
+final class TableKinds {
+    private static final String PERIOD = " period";
+
+    private TableKinds() {}
+
+    /** The files with one set of headers. */
+    private static final class Layout {
+        final Set<String> headers;
+        final List<FileSample> files = new ArrayList<>();
+        final Set<String> series = new HashSet<>();
+        final TreeSet<LocalDate> dates = new TreeSet<>();
+
+        Layout(Set<String> headers) {
+            this.headers = headers;
+        }
+
+        void add(FileSample file) {
+            files.add(file);
+            series.add(file.series());
+            file.dateOfPath().ifPresent(dates::add);
+        }
+
+        boolean isLike(Layout other) {
+            long common = headers.stream().filter(other.headers::contains).count();
+            int fewer = Math.min(headers.size(), other.headers.size());
+            if (!Collections.disjoint(series, other.series)) {
+                return 3 * common >= fewer;
+            }
+            boolean follows = !dates.isEmpty()
+                    && !other.dates.isEmpty()
+                    && (dates.last().isBefore(other.dates.first())
+                            || dates.first().isAfter(other.dates.last()));
+            return (follows && common > 2)
+                    ? 2 * common >= fewer
+                    : (10 * common >= 7L * fewer && 2 * common >= Math.max(headers.size(), other.headers.size()));
+        }
+    }
+
+    /** The kind with the most files first, and in each the oldest file. */
+    static List<List<FileSample>> of(List<FileSample> files) {
+        Map<Set<String>, Layout> byHeaders = new LinkedHashMap<>();
+        Map<List<String>, Set<String>> known = new HashMap<>();
+        files.forEach(file ->
+                byHeaders.computeIfAbsent(headers(file, known), Layout::new).add(file));
+        List<Layout> left = new ArrayList<>(byHeaders.values());
+        List<List<FileSample>> kinds = new ArrayList<>();
+        while (!left.isEmpty()) {
+            List<Layout> kind = new ArrayList<>(List.of(left.remove(0)));
+            for (int i = 0; i < kind.size(); i++) {
+                List<Layout> alike = left.stream().filter(kind.get(i)::isLike).toList();
+                kind.addAll(alike);
+                left.removeAll(Set.copyOf(alike));
+            }
+            kinds.add(kind.stream()
+                    .flatMap(layout -> layout.files.stream())
+                    .sorted(Comparator.comparing(
+                                    (FileSample file) -> file.dateOfPath().orElse(LocalDate.MIN))
+                            .thenComparing(FileSample::name))
+                    .toList());
+        }
+        kinds.sort(Comparator.comparingInt(kind -> -kind.size()));
+        return kinds;
+    }
+
+    /** The periods of a cross table count as one header. A table without headers is known by its width. */
+    private static Set<String> headers(FileSample file, Map<List<String>, Set<String>> known) {
+        List<ColumnProfile> columns = file.tables().get(0).columns();
+        if (!file.found().dialect().header().present()) {
+            return Set.of(" " + columns.size());
+        }
+        return known.computeIfAbsent(
+                columns.stream().map(column -> column.header).toList(), names -> {
+                    List<Integer> periods = FileSample.periods(file.found());
+                    Set<String> headers = new HashSet<>();
+                    columns.stream()
+                            .filter(column -> !column.header.isBlank())
+                            .forEach(column ->
+                                    headers.add(periods.contains(column.field) ? PERIOD : HeaderKey.of(column.header)));
+                    return headers;
+                });
+    }
+}
