@@ -16,12 +16,22 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** A name or title that should give one date. Of a range it gives the end. */
+/** A name or title that should give one date. Of a range it gives the end. The day of printing counts only if a person says so. */
 final class DatedText {
     private static final int MAX_LENGTH = 4_000;
     private static final int MAX_CHOICES = 3;
     private static final Pattern RANGE =
             Pattern.compile("(?: ?г(?:ода|\\.)?)?[ _]*(?:[-–—_]+|\\.\\.|-?to-?|through|until|по|до)[ _«\"]*");
+
+    /** Stands before the day on which a document was made. */
+    private static final Pattern PRINTED =
+            Pattern.compile("(?U)\\b(?:print(?:ed|out)?|generated|created|exported|downloaded"
+                    + "|extracted|prepared|produced|(?:run|creation|export|download) (?:date|time|on|at)|date (?:run|of (?:printing|export|creation))"
+                    + "|(?:сформирован|сгенерирован|создан|составлен|подготовлен|выгружен|напечатан|распечатан|отпечатан)[аоы]?"
+                    + "|(?:дата|время) (?:печати|распечатки|формирования|создания|составления|выгрузки))\\b");
+
+    /** Between those words and a date, these make it the date of the data, as in "Generated for March 2026". */
+    private static final Pattern ABOUT = Pattern.compile("(?U)\\b(?:for|as of|as at|period|in|за|на|период\\w*)\\b");
 
     private final DateSource source;
     private final String written;
@@ -66,8 +76,12 @@ final class DatedText {
             throw new UnreadableFileException(
                     FileDates.REASON, Message.of("date.missing").with("place", place()));
         }
+        List<DateInText> ofData = IntStream.range(0, found.size())
+                .filter(i -> !isOfPrinting(i))
+                .mapToObj(found::get)
+                .toList();
         List<DateInText> dates = new ArrayList<>();
-        for (DateInText date : found) {
+        for (DateInText date : ofData.isEmpty() ? found : ofData) {
             dates.add(date.isAmbiguous() ? date.in(order(date, decisions)) : date);
         }
         List<LocalDateTime> candidates = IntStream.range(0, dates.size())
@@ -77,7 +91,28 @@ final class DatedText {
                 .map(DateInText::value)
                 .distinct()
                 .toList();
-        return candidates.size() == 1 ? candidates.get(0) : choose(candidates, decisions);
+        LocalDateTime date = candidates.size() == 1 ? candidates.get(0) : choose(candidates, decisions);
+        if (ofData.isEmpty() && candidates.size() == 1) {
+            decisions.decide(question(
+                    text + "!",
+                    Message.of("date.printed").with("date", inWords(date)),
+                    List.of(new Choice("printed", Message.of("date.printed-is-date")), Decisions.refusal())));
+        }
+        return date;
+    }
+
+    /** Whether the title says that the document was printed or exported on one of the dates found. */
+    private boolean isOfPrinting(int index) {
+        DateInText date = found.get(index);
+        boolean beginsRange = index + 1 < found.size() && isRange(date, found.get(index + 1));
+        int from = Math.max(
+                text.lastIndexOf('\n', date.start()) + 1,
+                index == 0 ? 0 : found.get(index - 1).end());
+        if (source != DateSource.TITLE || beginsRange || from > date.start()) {
+            return false;
+        }
+        String[] around = PRINTED.split(text.substring(from, date.start()), -1);
+        return around.length > 1 && !ABOUT.matcher(around[around.length - 1]).find();
     }
 
     private boolean isRange(DateInText from, DateInText to) {
