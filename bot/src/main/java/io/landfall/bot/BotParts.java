@@ -35,6 +35,7 @@ import io.landfall.bot.totals.KeptTotals;
 import io.landfall.bot.upload.InboxFolder;
 import io.landfall.bot.upload.SenderInbox;
 import io.landfall.bot.upload.SentFiles;
+import io.landfall.bot.upload.UsedNames;
 import io.landfall.bot.web.PageChanges;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.worker.Signal;
@@ -69,6 +70,7 @@ final class BotParts {
     final Reports reports;
     final WebAccounts accounts;
     final InboxFolder inbox;
+    final UsedNames usedNames;
     final SenderInbox senderInbox;
     final PageChanges changes;
     final WebCommands webCommands;
@@ -116,8 +118,9 @@ final class BotParts {
         this.accounts = new WebAccounts(database, persons, settings.web(), clock);
         this.rejectsButton = new RejectsButton(files, pending, messages);
         this.inbox = new InboxFolder(settings.inbox(), settings.sentinel());
+        this.usedNames = new UsedNames(inbox, histories);
         this.senderInbox = new SenderInbox(database, inbox, clock);
-        this.sentFiles = new SentFiles(database, datasets, messages, records, inbox, senderInbox);
+        this.sentFiles = new SentFiles(database, datasets, messages, records, inbox, usedNames, senderInbox);
 
         this.changes = new PageChanges();
         this.webCommands = new WebCommands(database, events, records, clock);

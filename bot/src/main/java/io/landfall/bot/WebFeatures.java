@@ -60,7 +60,7 @@ final class WebFeatures {
                 new VersionActions(parts.datasets, parts.histories, parts.hdfs, parts.webCommands),
                 new Uploads(
                         parts.inbox,
-                        parts.histories,
+                        parts.usedNames,
                         parts.webCommands,
                         parts.datasets,
                         key -> parts.database.inTransaction(transaction -> parts.files.named(transaction, key))),

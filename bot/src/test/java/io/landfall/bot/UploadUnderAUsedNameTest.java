@@ -3,7 +3,9 @@ package io.landfall.bot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.chat.Browser;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -35,6 +37,28 @@ class UploadUnderAUsedNameTest {
             assertThat(offices.ask("PUT", REPORT + "?same=maybe", "May").statusCode())
                     .isEqualTo(400);
             assertThat(inInbox("report.csv")).hasContent(hasSeries ? "March" : "April");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFileFromTheChatOverwritesOnlyWithoutASeries(boolean hasSeries) throws Exception {
+        try (Offices offices = new Offices(
+                folder, Offices.CONTRACT + (hasSeries ? "  - {property: landfall.series, value: additions}\n" : ""))) {
+            offices.look();
+            offices.ask("PUT", REPORT, "March");
+            offices.lone.receive(TestUpdates.document(1, LoneBot.CHAT, "report.csv"));
+            offices.lone.show();
+            offices.lone.receive(TestUpdates.press(2, 1, "send:1:" + Offices.DATASET));
+            offices.lone.bot.parts.sentFiles.fetchNext(
+                    id -> new ByteArrayInputStream("April".getBytes(StandardCharsets.UTF_8)));
+            offices.lone.show();
+
+            assertThat(inInbox("report.csv")).hasContent(hasSeries ? "March" : "April");
+            assertThat(inInbox(hasSeries ? "report (2).csv" : "report.csv")).hasContent("April");
+            assertThat(offices.lone.messenger.shown)
+                    .filteredOn(text -> text.contains("report (2).csv") && text.contains("both are kept"))
+                    .hasSize(hasSeries ? 1 : 0);
         }
     }
 

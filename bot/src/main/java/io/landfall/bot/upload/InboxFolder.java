@@ -82,20 +82,7 @@ public final class InboxFolder {
                 : "send.name";
     }
 
-    /**
-     * Puts a file there; one of the same name is replaced.
-     *
-     * @param dataset whose folder takes it; empty for the inbox itself, if it is of a new one
-     */
-    void put(String dataset, String name, InputStream content) throws IOException {
-        String problem = problem(dataset, name);
-        if (!problem.isEmpty()) {
-            throw new IllegalArgumentException(problem);
-        }
-        put(dataset.isEmpty() ? name : dataset + "/" + name, content);
-    }
-
-    /** The same at a path below the inbox. Below a dataset's folder it follows no links. */
+    /** Puts a file at a path below the inbox; one of the same name is replaced. Below a dataset's folder it follows no links. */
     void put(String path, InputStream content) throws IOException {
         if (!sentinel.isEmpty() && !isMounted()) {
             throw new IOException("the inbox is not mounted: " + inbox.resolve(sentinel) + " is missing");

@@ -51,6 +51,7 @@ public final class SentFiles implements DocumentAction, ButtonAction {
     private final OutgoingMessages messages;
     private final CommandRecords records;
     private final InboxFolder inbox;
+    private final UsedNames names;
     private final SenderInbox senderInbox;
     private final Signal chosen = new Signal();
 
@@ -61,12 +62,14 @@ public final class SentFiles implements DocumentAction, ButtonAction {
             OutgoingMessages messages,
             CommandRecords records,
             InboxFolder inbox,
+            UsedNames names,
             SenderInbox senderInbox) {
         this.database = database;
         this.datasets = datasets;
         this.messages = messages;
         this.records = records;
         this.inbox = inbox;
+        this.names = names;
         this.senderInbox = senderInbox;
     }
 
@@ -205,6 +208,11 @@ public final class SentFiles implements DocumentAction, ButtonAction {
         return Content.Text.of(new HtmlText(texts).text("⏳ ").name(name).markup());
     }
 
+    private static Content.Text taken(Sent file, String name, Texts texts) {
+        HtmlText text = new HtmlText(texts).say(file.sender().isPresent() ? "contact.received" : "send.inbox", name);
+        return Content.Text.of((name.equals(file.name()) ? text : text.line().say("send.kept", file.name())).markup());
+    }
+
     private static Content.Text notTaken(String name, String problem, Texts texts) {
         return Content.Text.of(new HtmlText(texts)
                 .text("❌ ")
@@ -232,18 +240,35 @@ public final class SentFiles implements DocumentAction, ButtonAction {
         Sent file = next.get();
         try (InputStream content = source.open(file.fileId())) {
             if (file.sender().isPresent()) {
-                end(file, putOfSender(file, file.sender().get(), content));
-                return Duration.ZERO;
+                end(file, file.name(), putOfSender(file, file.sender().get(), content));
+            } else {
+                end(file, put(file, content), Optional.empty());
             }
-            inbox.put(file.folder(), file.name(), content);
         } catch (UndeliverableException e) {
-            end(file, Optional.of(String.valueOf(e.getMessage())));
-            return Duration.ZERO;
+            end(file, file.name(), Optional.of(String.valueOf(e.getMessage())));
         } catch (IOException e) {
             throw new UncheckedIOException("a file that was sent in a chat can't be put into the inbox now", e);
         }
-        end(file, Optional.empty());
         return Duration.ZERO;
+    }
+
+    /** Returns the name that the file got. In a series it replaces no other: whether its rows do is asked when they are known. */
+    private String put(Sent file, InputStream content) throws IOException {
+        String folder = file.folder().isEmpty() ? "" : file.folder() + "/";
+        Optional<DatasetContract> contract = datasets.contract(file.folder());
+        if (contract.isEmpty() && datasets.named(file.folder()).isPresent() && names.isUsed(folder + file.name())) {
+            throw new IOException("the contract of " + file.folder() + " is not read yet");
+        }
+        SenderInbox.SameName choice = contract.flatMap(DatasetContract::series).isPresent()
+                ? SenderInbox.SameName.KEEP_BOTH
+                : SenderInbox.SameName.REPLACE;
+        String path = names.claim(folder + file.name(), choice).orElseThrow();
+        try {
+            inbox.put(path, content);
+        } finally {
+            names.release(path);
+        }
+        return path.substring(folder.length());
     }
 
     /** Returns why the file is not taken. */
@@ -278,18 +303,15 @@ public final class SentFiles implements DocumentAction, ButtonAction {
                 Transaction.text(row, "sender"));
     }
 
-    private void end(Sent file, Optional<String> problem) {
+    private void end(Sent file, String name, Optional<String> problem) {
         database.change(transaction -> {
             Texts texts = messages.texts(transaction, file.chatId());
             messages.put(
                     transaction,
                     file.messageKey(),
                     file.chatId(),
-                    problem.map(why -> notTaken(file.name(), why, texts))
-                            .orElseGet(() -> Content.Text.of(new HtmlText(texts)
-                                    .say(file.sender().isPresent() ? "contact.received" : "send.inbox", file.name())
-                                    .markup())));
-            records.sent(transaction, file.key(), file.userId(), file.folder() + "/" + file.name(), problem);
+                    problem.map(why -> notTaken(file.name(), why, texts)).orElseGet(() -> taken(file, name, texts)));
+            records.sent(transaction, file.key(), file.userId(), file.folder() + "/" + name, problem);
             transaction.update("delete from sent_file where seq = ?", file.number());
         });
     }

@@ -9,7 +9,6 @@ import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.dataset.Datasets;
-import io.landfall.bot.dataset.Histories;
 import io.landfall.bot.person.Person;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.upload.SenderInbox.SameName;
@@ -46,12 +45,12 @@ public final class Uploads implements WebFeature {
     /** Puts files into this inbox; {@code files} finds a known file by its key. */
     public Uploads(
             InboxFolder inbox,
-            Histories histories,
+            UsedNames names,
             WebCommands commands,
             Datasets datasets,
             Function<String, Optional<FileRef>> files) {
         this.inbox = inbox;
-        this.names = new UsedNames(inbox, histories);
+        this.names = names;
         this.commands = commands;
         this.datasets = datasets;
         this.files = files;

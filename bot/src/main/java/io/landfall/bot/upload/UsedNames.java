@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Which paths of the inbox an upload on the page would overwrite. */
-final class UsedNames {
+/** Which paths of the inbox an upload on the page or in the chat would overwrite. */
+public final class UsedNames {
     private static final Pattern ENDING = Pattern.compile("(?i)(\\.[^./]*(\\.(gz|zst|bz2))?)?$");
 
     private final InboxFolder inbox;
@@ -21,7 +21,7 @@ final class UsedNames {
     /** Paths of uploads that are under way. */
     private final List<String> claimed = new ArrayList<>();
 
-    UsedNames(InboxFolder inbox, Histories histories) {
+    public UsedNames(InboxFolder inbox, Histories histories) {
         this.inbox = inbox;
         this.histories = histories;
     }
