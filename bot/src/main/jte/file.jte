@@ -1,3 +1,5 @@
+@import io.landfall.bot.file.ShownState
+@import io.landfall.bot.file.WaitReason
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.file.ShownQuestion
 @import io.landfall.bot.file.page.FileOptions
@@ -6,7 +8,6 @@
 @import io.landfall.bot.report.Reports
 @import io.landfall.bot.report.Standing
 @import io.landfall.contract.event.EventData.Document
-@import io.landfall.bot.file.chat.FileCommandButton
 @import io.landfall.contract.ledger.RejectedLine
 @import io.landfall.contract.internal.history.FileStatus
 @import java.util.List
@@ -25,7 +26,7 @@
 @template.layout(texts = texts, person = person, title = file.file().name(), assets = List.of("picture.js", "picture.css"), content = @`
   <p class="back"><a href="/">${texts.get("files")}</a></p>
   <h1><bdi>${file.file().name()}</bdi></h1>
-  <p class="${file.state()}"><span class="state">${file.label(texts)}</span> ${file.dataset()}@if(!file.sender().isEmpty()) · <bdi>${file.sender()}</bdi>@endif@if(file.bytes() > 0) · ${texts.bytes(file.bytes())}@endif</p>
+  <p class="${file.state().word()}"><span class="state">${file.label(texts)}</span> ${file.dataset()}@if(!file.sender().isEmpty()) · <bdi>${file.sender()}</bdi>@endif@if(file.bytes() > 0) · ${texts.bytes(file.bytes())}@endif</p>
   <div class="file-marks">@template.marks(texts = texts, file = file)</div>
   @if(asked.isPresent())
     @template.question(texts = texts, asked = asked.get())
@@ -35,7 +36,7 @@
   @elseif(file.known().needsConfirmation())
     @template.unusual(texts = texts, file = file, inDataset = unusual)
   @elseif(!file.message().isEmpty())
-    <p class="message">${List.of("waiting", "proposed").contains(file.state()) ? texts.get("waits-for") + " " : ""}${texts.said(file.message())}</p>
+    <p class="message">${file.state().is(ShownState.WAITING, ShownState.PROPOSED) ? texts.get("waits-for") + " " : ""}${texts.said(file.message())}</p>
   @endif
   @if(!remark.isEmpty())
     <p class="message">${remark}</p>
@@ -49,13 +50,13 @@
   @if(file.isGone())
     <p class="actions"><button class="danger" data-post="/files/${file.file().key()}/withdraw" data-ask="${texts.get("withdraw.why")}">${texts.get("withdraw")}</button></p>
   @endif
-  @if(file.state().equals("proposed"))
+  @if(file.state() == ShownState.PROPOSED)
     <p class="actions">
       <a class="button main" href="/datasets/${file.file().dataset()}">${texts.get("proposal.look")}</a>
       <button data-post="/datasets/${file.file().dataset()}/accept">${texts.get("accept")}</button>
     </p>
   @endif
-  @if(file.state().equals("waiting") && FileCommandButton.canInclude(file.message()))
+  @if(file.state() == ShownState.WAITING && file.known().waitsFor(WaitReason.NAME))
     <p class="actions">
       <button data-post="/files/${file.file().key()}/include">${texts.get("file.include")}</button>
     </p>
@@ -142,7 +143,7 @@
       @endfor
     </table>
   @endif
-  @if(file.state().equals("working"))
+  @if(file.state() == ShownState.WORKING)
     <p class="actions">
       <button class="danger" data-post="/files/${file.file().key()}/fail" data-ask="${texts.get("fail.why")}">${texts.get("fail")}</button>
     </p>

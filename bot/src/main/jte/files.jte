@@ -76,7 +76,7 @@
       </tr></thead>
       <tbody>
         @for(FileView file : files)
-          <tr class="${file.state()}" data-key="${file.file().key()}">
+          <tr class="${file.state().word()}" data-key="${file.file().key()}">
             <td><a href="/files/${file.file().key()}"><bdi>${file.file().name()}</bdi></a>@if(!file.file().dataset().equals(Layout.NO_DATASET))<small><a href="/datasets/${file.file().dataset()}">${file.dataset()}</a>@if(!file.sender().isEmpty()) · <bdi>${file.sender()}</bdi>@endif@if(file.known().is(Verdict.Role.EARLIER)) · ${texts.get("version", file.file().generation())}@endif</small>@endif</td>
             <td>@template.standing(texts = texts, file = file)
               @if(dismissals.containsKey(file.file().key()))

@@ -4,7 +4,7 @@
 @param FileView file
 <%-- What the state says about a file beside its status. Only for the owner: it names other files. --%>
 @if(file.other().isPresent())
-  <small>${texts.get("version.other." + file.state())} <a href="/datasets/${file.file().dataset()}/files/${file.other().get().fileId()}"><bdi>${file.other().get().name()}</bdi></a></small>
+  <small>${texts.get("version.other." + file.state().word())} <a href="/datasets/${file.file().dataset()}/files/${file.other().get().fileId()}"><bdi>${file.other().get().name()}</bdi></a></small>
 @endif
 @if(file.countsInPart())
   <small>${texts.get("version.in-part", file.known().countingRows(), file.rows().stored())}</small>

@@ -17,7 +17,7 @@
     <h2>${texts.get("group.ATTENTION")}</h2>
     <ul>
       @for(FileView file : needs.files())
-        <li class="${file.state()}" data-key="${file.file().key()}">
+        <li class="${file.state().word()}" data-key="${file.file().key()}">
           <div><a href="/files/${file.file().key()}"><bdi>${file.file().name()}</bdi></a> @template.standing(texts = texts, file = file)</div>
           @if(file.known().doubt().isPresent())
             @template.answers(texts = texts, asked = ShownQuestion.of(file.known()).orElseThrow())

@@ -1,10 +1,11 @@
+@import io.landfall.bot.file.ShownState
 @import io.landfall.bot.file.page.FileOptions
 @import io.landfall.bot.file.FileView
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param FileView file
 @param FileOptions options
-@if(file.state().equals("waiting") && !options.datasets().isEmpty())
+@if(file.state() == ShownState.WAITING && !options.datasets().isEmpty())
   <form id="move" class="remedies senders" data-send="/files/${file.file().key()}/move" data-then="/">
     <select name="dataset" aria-label="${texts.get("upload.dataset")}" required>
       <option value="">${texts.get("overview.choose")}</option>

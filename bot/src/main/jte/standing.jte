@@ -1,4 +1,5 @@
 @import io.landfall.bot.file.FileView
+@import io.landfall.bot.file.ShownState
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.edit.FileHints
 @import io.landfall.contract.internal.history.FileStatus
@@ -6,7 +7,7 @@
 @param Texts texts
 @param FileView file
 <span class="state">${file.label(texts)}</span>
-@if(file.state().equals("waiting"))
+@if(file.state() == ShownState.WAITING)
   <small>${texts.get("waits-for")} <bdi>${texts.said(file.message())}</bdi></small>
 @elseif(file.is(FileStatus.FAILED, FileStatus.WAITS, FileStatus.AMBER))
   <small><bdi>${texts.said(file.message())}</bdi></small>

@@ -10,7 +10,7 @@
   <tbody>
     @for(int i = 0; i < generations.size(); i++)
       !{FileView other = generations.get(i);}
-      <tr class="${other.state()}" data-key="${other.file().key()}">
+      <tr class="${other.state().word()}" data-key="${other.file().key()}">
         <td><a href="/files/${other.file().key()}" aria-current="${other.file().equals(file.file()) ? "page" : "false"}">${texts.get("version", other.file().generation())}</a>
           @if(i + 1 < generations.size())<small>${other.changes(generations.get(i + 1), texts)}</small>@endif</td>
         <td><span class="state">${other.label(texts)}</span>

@@ -1,4 +1,5 @@
 @import io.landfall.bot.file.FileView
+@import io.landfall.bot.file.ShownState
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.edit.FileHints
 @import io.landfall.contract.layout.Layout
@@ -27,7 +28,7 @@
     <p class="actions"><button name="type" value="${wider.getValue()}">${texts.get("editor.widen")}</button></p>
   </form>
 @endfor
-@if(file.state().equals("waiting") && dataset.equals(Layout.NO_DATASET))
+@if(file.state() == ShownState.WAITING && dataset.equals(Layout.NO_DATASET))
   @for(String likely : FileHints.likelyDataset(file.message()).stream().toList())
     <form class="actions senders" data-send="/datasets/${likely}/join" data-then="/?dataset=${likely}">
       <button class="main" name="name" value="${file.file().name()}">${texts.get("editor.move")}</button>

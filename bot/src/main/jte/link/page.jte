@@ -47,10 +47,10 @@
       <h2>${texts.get("link.files")}</h2>
       <ul class="entries">
         @for(LinkView.Listed file : view.files())
-          <li class="${file.state()}">
+          <li class="${file.state().word()}">
             <span><a href="${view.path()}?file=${file.fileId()}#result"><bdi>${file.name()}</bdi></a>
               @if(file.since().isPresent())<small><time datetime="${texts.iso(file.since().get())}">${texts.moment(file.since().get())}</time></small>@endif</span>
-            <span class="state">${texts.get("link.state." + file.state())}</span>
+            <span class="state">${texts.get("link.state." + file.state().word())}</span>
           </li>
         @endfor
       </ul>

@@ -1,20 +1,21 @@
+@import io.landfall.bot.file.ShownState
 @import io.landfall.bot.link.LinkView
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param String path
 @param LinkView.Shown shown
-!{String state = shown.file().state(); String address = path + "/files/" + shown.key();}
-<div class="outcome ${state}" data-file="${shown.file().fileId()}" data-key="${shown.key()}">
+!{ShownState state = shown.file().state(); String address = path + "/files/" + shown.key();}
+<div class="outcome ${state.word()}" data-file="${shown.file().fileId()}" data-key="${shown.key()}">
   @if(!shown.file().name().isEmpty())<h2><bdi>${shown.file().name()}</bdi></h2>@endif
   @if(shown.rejects().isPresent())
-    <p><strong>${state.equals("failed") ? texts.get("receipt.empty", shown.rejects().get().found().all()) : shown.receipt().get().headline()}</strong></p>
+    <p><strong>${state == ShownState.FAILED ? texts.get("receipt.empty", shown.rejects().get().found().all()) : shown.receipt().get().headline()}</strong></p>
     @template.link.rows(texts = texts, address = address, rejects = shown.rejects().get())
   @elseif(shown.receipt().isPresent())
     @template.receipt(receipt = shown.receipt().get())
-    @if(state.equals("failed"))<p>${texts.get("link.again")}</p>@endif
+    @if(state == ShownState.FAILED)<p>${texts.get("link.again")}</p>@endif
   @elseif(shown.question().isPresent())
     @template.link.question(texts = texts, address = address, asked = shown.question().get())
-  @elseif(state.equals("asking"))
+  @elseif(state == ShownState.ASKING)
     <p><strong>${texts.get("link.owner")}</strong></p>
     <p>${texts.get("link.owner.hint")}</p>
   @else

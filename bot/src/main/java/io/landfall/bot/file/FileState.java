@@ -223,7 +223,7 @@ public record FileState(
                 .or(() -> corrected.map(any -> FileStatus.CORRECTION))
                 .or(() -> failed.map(end -> end.question().isPresent()
                         ? FileStatus.WAITS
-                        : end.reason().equals("duplicate") ? FileStatus.COPY : FileStatus.FAILED));
+                        : failedAs(FailureKind.COPY) ? FileStatus.COPY : FileStatus.FAILED));
     }
 
     /** Whether it has one of these states. */
@@ -268,7 +268,11 @@ public record FileState(
 
     /** Whether a person answered that it shall not be read. */
     public boolean isRefused() {
-        return failed.filter(end -> end.reason().equals("refused")).isPresent();
+        return failedAs(FailureKind.REFUSED);
+    }
+
+    public boolean failedAs(FailureKind kind) {
+        return failed.map(FailureKind::of).filter(kind::equals).isPresent();
     }
 
     /** When its work ended, or else when it began. */
@@ -361,10 +365,15 @@ public record FileState(
     }
 
     public boolean waitsForProposal() {
-        return waitsFor()
-                .map(Message::english)
-                .filter(EventData.FileArrived::isForProposal)
-                .isPresent();
+        return waitsFor(WaitReason.PROPOSAL);
+    }
+
+    public boolean waitsFor(WaitReason reason) {
+        return waitReason().filter(reason::equals).isPresent();
+    }
+
+    public Optional<WaitReason> waitReason() {
+        return waitsFor().map(WaitReason::of);
     }
 
     /** Whether its work ended without a single stored row. */

@@ -25,7 +25,6 @@ import java.util.stream.Stream;
  *
  * @param file the generation
  * @param known what this is made of
- * @param state a word for styles and texts
  * @param since when its work ended, or else when it began
  * @param dataset what people call its dataset
  * @param sender whose it is; empty if unknown
@@ -46,7 +45,7 @@ public record FileView(
         FileState known,
         String dataset,
         String sender,
-        String state,
+        ShownState state,
         Optional<Instant> since,
         long bytes,
         RowCounts rows,
@@ -74,7 +73,7 @@ public record FileView(
                 state.sender()
                         .map(datasets.senders(state.file().dataset())::nameOf)
                         .orElse(""),
-                word(state),
+                ShownState.of(state),
                 state.since(),
                 state.length().orElse(0L),
                 state.rows().orElse(RowCounts.NONE),
@@ -131,12 +130,12 @@ public record FileView(
 
     /** Its state in words. */
     public String label(Texts texts) {
-        return texts.get("state." + state);
+        return texts.get("state." + state.word());
     }
 
     /** Whether it failed only for the number of its rejected rows, which can be corrected. */
     public boolean hasTooManyRejects() {
-        return message.code().equals("file.many-rejected");
+        return is(FileStatus.FAILED) && known.failedAs(FailureKind.TOO_MANY_REJECTED);
     }
 
     /** What is different from the version before, in words. */
@@ -161,37 +160,6 @@ public record FileView(
     private static Rejects rejects(String key, UnaryOperator<String> titles, long rows) {
         int colon = key.lastIndexOf(':');
         return new Rejects(titles.apply(key.substring(0, Math.max(0, colon))), key.substring(colon + 1), rows);
-    }
-
-    /** The word for the state of a generation. */
-    public static String word(FileState state) {
-        if (state.waitEnd().isPresent() || (state.wentOn() && !state.is(FileStatus.WITHDRAWN))) {
-            return "ended";
-        }
-        if (state.waitsFor().isPresent()) {
-            return state.waitsForProposal() ? "proposed" : "waiting";
-        }
-        return state.status()
-                .map(status -> switch (status) {
-                    case COUNTS -> state.gaps().isEmpty() ? word(state.rows().orElse(RowCounts.NONE)) : "unpublished";
-                    case AMBER -> state.doubt().isPresent() ? "doubted" : "unusual";
-                    case WAITS -> "asking";
-                    case FAILED -> "failed";
-                    case COPY -> "duplicate";
-                    case COPY_OF_WITHDRAWN -> "copy-of-withdrawn";
-                    case RENAMED -> "renamed";
-                    case REPLACED -> "replaced";
-                    case LEFT_OUT -> "left-out";
-                    case WITHDRAWN -> "withdrawn";
-                    case EXPIRED -> "expired";
-                    case CORRECTION -> "corrected";
-                })
-                .orElse("working");
-    }
-
-    /** The word for a file that counts with these rows. */
-    public static String word(RowCounts rows) {
-        return rows.stored() == 0 ? "empty" : rows.quarantined() == 0 ? "stored" : "partly";
     }
 
     private static Message message(FileState state) {

@@ -6,6 +6,7 @@ import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.file.FileView;
 import io.landfall.bot.file.SenderFiles.OwnFile;
+import io.landfall.bot.file.ShownState;
 import io.landfall.bot.link.LinkView.Listed;
 import io.landfall.bot.link.LinkView.Owed;
 import io.landfall.bot.link.LinkView.Shown;
@@ -121,8 +122,7 @@ public final class LinkPage implements WebFeature {
                 .forEach(file -> files.putIfAbsent(file.file().fileId(), listed(visit, file)));
         String fileId = Optional.ofNullable(visit.context().queryParam("file"))
                 .or(() -> files.values().stream()
-                        .filter(file ->
-                                !Set.of("replaced", "renamed", "corrected").contains(file.state()))
+                        .filter(file -> !file.state().is(ShownState.REPLACED, ShownState.RENAMED, ShownState.CORRECTED))
                         .map(Listed::fileId)
                         .findFirst())
                 .orElse("");
@@ -165,7 +165,7 @@ public final class LinkPage implements WebFeature {
     private Shown result(Visit visit, OwnFile own) throws IOException, InterruptedException {
         FileView view = own.view();
         Listed file = listed(visit, view);
-        if (Set.of("working", "asking").contains(view.state())) {
+        if (view.state().is(ShownState.WORKING, ShownState.ASKING)) {
             return new Shown(file, view.file().key(), Optional.empty(), own.question(), Optional.empty());
         }
         Optional<RejectsView> rows = Optional.empty();

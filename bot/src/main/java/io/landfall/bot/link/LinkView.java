@@ -2,6 +2,7 @@ package io.landfall.bot.link;
 
 import io.landfall.bot.file.FileView;
 import io.landfall.bot.file.ShownQuestion;
+import io.landfall.bot.file.ShownState;
 import io.landfall.bot.receipt.Receipt;
 import io.landfall.bot.rows.RejectsView;
 import java.time.Instant;
@@ -29,9 +30,9 @@ public record LinkView(
     /**
      * A file in the list.
      *
-     * @param state a word for styles and texts; it does not show how the file compares with others
+     * @param state does not show how the file compares with others
      */
-    public record Listed(String fileId, String name, String state, Optional<Instant> since) {}
+    public record Listed(String fileId, String name, ShownState state, Optional<Instant> since) {}
 
     /**
      * What became of a file. With none of the three, it is still being checked or waits for the owner.
@@ -46,7 +47,7 @@ public record LinkView(
             Optional<RejectsView> rejects) {
         static Shown working(String fileId, String name) {
             return new Shown(
-                    new Listed(fileId, name, "working", Optional.empty()),
+                    new Listed(fileId, name, ShownState.WORKING, Optional.empty()),
                     "",
                     Optional.empty(),
                     Optional.empty(),
@@ -56,9 +57,8 @@ public record LinkView(
 
     /** Whether the page will soon show more. */
     public boolean isChanging() {
-        return files.stream().anyMatch(file -> file.state().equals("working"))
-                || shown.filter(open -> open.file().state().equals("working")
-                                || open.file().state().equals("waiting")
+        return files.stream().anyMatch(file -> file.state() == ShownState.WORKING)
+                || shown.filter(open -> open.file().state().is(ShownState.WORKING, ShownState.WAITING)
                                 || open.receipt()
                                         .filter(receipt -> !receipt.isComplete())
                                         .isPresent())

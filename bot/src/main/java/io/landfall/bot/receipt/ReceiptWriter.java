@@ -2,6 +2,7 @@ package io.landfall.bot.receipt;
 
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.file.FileView;
+import io.landfall.bot.file.ShownState;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.totals.FileTotals;
 import io.landfall.bot.totals.KeptFileTotals;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,11 +35,11 @@ public final class ReceiptWriter {
 
     /** The receipt of a file as it is now. Never waits. */
     public Receipt of(FileView file, Texts texts) {
-        String outcome = outcome(file);
+        ShownState outcome = outcome(file);
         List<Receipt.Line> lines = new ArrayList<>();
         List<Message> remarks = new ArrayList<>(List.of(file.message()));
         boolean isComplete = true;
-        if (Set.of("stored", "partly", "empty").contains(outcome)) {
+        if (outcome.is(ShownState.STORED, ShownState.PARTLY, ShownState.EMPTY)) {
             lines.addAll(counts(file.rows(), texts));
             remarks.addAll(file.notes());
             Optional<FileTotals> known = totals(file);
@@ -55,23 +55,23 @@ public final class ReceiptWriter {
                 .map(ReceiptWriter::sentence)
                 .toList();
         return new Receipt(
-                texts.get("receipt." + outcome, file.rows().quarantined()),
+                texts.get("receipt." + outcome.word(), file.rows().quarantined()),
                 lines,
-                sentences.isEmpty() && Set.of("failed", "waiting").contains(outcome)
+                sentences.isEmpty() && outcome.is(ShownState.FAILED, ShownState.WAITING)
                         ? List.of(texts.get("receipt.ask"))
                         : sentences,
                 isComplete);
     }
 
     /** The state of a file as its sender sees it. */
-    public static String outcome(FileView file) {
+    public static ShownState outcome(FileView file) {
         if (file.counts()) {
-            return FileView.word(file.rows());
+            return ShownState.counting(file.rows());
         }
         if (file.is(FileStatus.COPY_OF_WITHDRAWN)) {
-            return "withdrawn";
+            return ShownState.WITHDRAWN;
         }
-        return file.known().waitsForProposal() ? "waiting" : file.state();
+        return file.known().waitsForProposal() ? ShownState.WAITING : file.state();
     }
 
     private Optional<FileTotals> totals(FileView file) {

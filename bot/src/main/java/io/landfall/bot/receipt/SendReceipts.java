@@ -8,6 +8,7 @@ import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.event.EventReaction;
 import io.landfall.bot.file.FileVersions;
 import io.landfall.bot.file.FileView;
+import io.landfall.bot.file.ShownState;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.OutgoingEvents;
 import io.landfall.bot.text.Texts;
@@ -49,8 +50,15 @@ public final class SendReceipts implements EventReaction {
 
     private static final Set<EventType> OUTCOMES =
             Set.of(EventType.FILE_ARRIVED, EventType.FILE_VALIDATED, EventType.FILE_SEALED, EventType.FILE_FAILED);
-    private static final Set<String> REPORTED =
-            Set.of("stored", "partly", "empty", "failed", "duplicate", "left-out", "asking", "waiting");
+    private static final Set<ShownState> REPORTED = Set.of(
+            ShownState.STORED,
+            ShownState.PARTLY,
+            ShownState.EMPTY,
+            ShownState.FAILED,
+            ShownState.DUPLICATE,
+            ShownState.LEFT_OUT,
+            ShownState.ASKING,
+            ShownState.WAITING);
 
     private final Database database;
     private final Datasets datasets;
@@ -106,7 +114,7 @@ public final class SendReceipts implements EventReaction {
                     .map(earlier -> digest(
                             earlier,
                             earlier.is(FileStatus.REPLACED)
-                                    ? FileView.word(earlier.rows())
+                                    ? ShownState.counting(earlier.rows())
                                     : ReceiptWriter.outcome(earlier)))
                     .orElse("");
             transaction.update(
@@ -126,11 +134,11 @@ public final class SendReceipts implements EventReaction {
         return digest(file, ReceiptWriter.outcome(file));
     }
 
-    private static String digest(FileView file, String outcome) {
+    private static String digest(FileView file, ShownState outcome) {
         return String.join(
                 " ",
                 file.content(),
-                outcome,
+                outcome.word(),
                 file.rows().stored() + "/" + file.rows().quarantined(),
                 file.known().sender().orElse(""));
     }
@@ -200,7 +208,7 @@ public final class SendReceipts implements EventReaction {
     }
 
     private static boolean isInterim(FileView file, Pending pending) {
-        return Set.of("asking", "waiting").contains(ReceiptWriter.outcome(file))
+        return ReceiptWriter.outcome(file).is(ShownState.ASKING, ShownState.WAITING)
                 || (file.rows().quarantined() > 0 && pending.reported().startsWith(file.content() + " "));
     }
 

@@ -14,7 +14,6 @@ import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.message.Message;
 import java.util.Optional;
 
 /** A button under a file that sends a command about it to the job. */
@@ -51,11 +50,6 @@ public final class FileCommandButton implements ButtonAction {
     /** Lets in a file that no pattern matches. */
     public static ButtonAction include(FileStates files, PendingCommands commands, OutgoingMessages messages) {
         return new FileCommandButton(INCLUDE, Verb.INCLUDE, files, commands, messages);
-    }
-
-    /** Whether a file waits because no pattern matches it. Release 1.0 reported this without a code. */
-    public static boolean canInclude(Message waitingFor) {
-        return waitingFor.english().startsWith("a name that matches ");
     }
 
     /** The job knows the id of a file only after it has taken the file. */

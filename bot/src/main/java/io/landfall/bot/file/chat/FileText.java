@@ -2,8 +2,9 @@ package io.landfall.bot.file.chat;
 
 import io.landfall.bot.file.FileStage;
 import io.landfall.bot.file.FileState;
-import io.landfall.bot.file.FileView;
+import io.landfall.bot.file.ShownState;
 import io.landfall.bot.file.Verdict;
+import io.landfall.bot.file.WaitReason;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.text.HtmlText;
@@ -74,7 +75,7 @@ public final class FileText {
                     state.next());
             return;
         }
-        String word = FileView.word(state);
+        String word = ShownState.of(state).word();
         state.verdict()
                 .flatMap(Verdict::other)
                 .ifPresent(other -> text.text(texts.get("version.other." + word) + " ")
@@ -275,7 +276,7 @@ public final class FileText {
     }
 
     private static List<List<Button>> buttons(FileState state, Texts texts) {
-        if (state.waitsFor().filter(FileCommandButton::canInclude).isPresent()) {
+        if (state.waitsFor(WaitReason.NAME)) {
             return List.of(List.of(new Button(
                     texts.get("file.include"),
                     FileCommandButton.INCLUDE + ":" + state.file().key())));

@@ -8,7 +8,7 @@ import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.file.FileState;
 import io.landfall.bot.file.FileStates;
-import io.landfall.bot.file.FileView;
+import io.landfall.bot.file.ShownState;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.OutgoingMessages;
@@ -98,7 +98,7 @@ public final class FilesCommand implements BotCommand, ButtonAction {
         } else if (state.next() > 0) {
             text.say("files.went-on", state.next());
         } else if (state.over()) {
-            text.say("state." + FileView.word(state));
+            text.say("state." + ShownState.of(state).word());
         } else if (state.waitsFor().isPresent()) {
             text.say("files.waits");
         } else {

@@ -1,11 +1,11 @@
 package io.landfall.bot.file.page;
 
+import io.landfall.bot.file.FailureKind;
 import io.landfall.bot.file.FileView;
 import io.landfall.bot.file.Verdict;
-import io.landfall.bot.file.chat.FileCommandButton;
+import io.landfall.bot.file.WaitReason;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.internal.history.FileStatus;
-import io.landfall.contract.message.Message;
 import java.util.List;
 
 /** An action that ends the need for attention of a file. */
@@ -48,9 +48,7 @@ public enum Remedy {
         List<Remedy> all = file.known()
                 .status()
                 .map(status -> of(file, status))
-                .or(() -> file.known()
-                        .waitsFor()
-                        .map(reason -> file.known().waitsForProposal() ? List.of(REVIEW_PROPOSAL) : ofWaiting(reason)))
+                .or(() -> file.known().waitReason().map(Remedy::ofWaiting))
                 .orElse(List.of());
         return all.stream()
                 .filter(remedy -> remedy.way != Way.UPLOAD || !file.file().wasCollected())
@@ -79,7 +77,7 @@ public enum Remedy {
         if (file.hasTooManyRejects()) {
             return List.of(CORRECT_ROWS, SEND_INSTEAD, EDIT_CONTRACT);
         }
-        if (file.known().failed().filter(end -> end.reason().equals("no-date")).isPresent()) {
+        if (file.known().failedAs(FailureKind.NO_DATE)) {
             return List.of(SEND_RENAMED, SEND_INSTEAD, EDIT_CONTRACT);
         }
         return file.known().hasNoDataset() ? List.of(SEND_INSTEAD) : List.of(SEND_INSTEAD, EDIT_CONTRACT, REPROCESS);
@@ -95,17 +93,16 @@ public enum Remedy {
         return hasRejects ? List.of(CORRECT_ROWS) : List.of();
     }
 
-    private static List<Remedy> ofWaiting(Message reason) {
-        if (FileCommandButton.canInclude(reason)) {
-            return List.of(INCLUDE);
-        }
-        return switch (reason.code()) {
-            case "wait.companions", "wait.data-file" -> List.of(SEND_BESIDE);
-            case "wait.folder", "wait.same-columns" -> List.of(CHOOSE_DATASET);
-            case "wait.too-long-to-propose", "wait.other-place" -> List.of(CHOOSE_DATASET, SEND_INSTEAD);
-            case "wait.many-proposals" -> List.of(OTHER_PROPOSALS);
-            case "wait.space", "wait.disk" -> List.of(FREE_SPACE);
-            default -> List.of(SEND_INSTEAD);
+    private static List<Remedy> ofWaiting(WaitReason reason) {
+        return switch (reason) {
+            case PROPOSAL -> List.of(REVIEW_PROPOSAL);
+            case NAME -> List.of(INCLUDE);
+            case OTHER_FILE -> List.of(SEND_BESIDE);
+            case FOLDER -> List.of(CHOOSE_DATASET);
+            case OTHER_PLACE -> List.of(CHOOSE_DATASET, SEND_INSTEAD);
+            case FEWER_PROPOSALS -> List.of(OTHER_PROPOSALS);
+            case SPACE -> List.of(FREE_SPACE);
+            case OTHER -> List.of(SEND_INSTEAD);
         };
     }
 

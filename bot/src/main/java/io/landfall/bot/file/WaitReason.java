@@ -1,0 +1,41 @@
+package io.landfall.bot.file;
+
+import io.landfall.contract.event.EventData.FileArrived;
+import io.landfall.contract.message.Message;
+
+/** What a file in the inbox waits for. Its event has only a message, which is interpreted here and nowhere else. */
+public enum WaitReason {
+    /** A proposed contract must be accepted. */
+    PROPOSAL,
+    /** The contract does not include its name. */
+    NAME,
+    /** Its companion or its data file. */
+    OTHER_FILE,
+    FOLDER,
+    /** No contract can be proposed for it. */
+    OTHER_PLACE,
+    FEWER_PROPOSALS,
+    SPACE,
+    OTHER;
+
+    static WaitReason of(Message reason) {
+        return switch (reason.code()) {
+            case "wait.contract" -> PROPOSAL;
+            case "wait.name" -> NAME;
+            case "wait.companions", "wait.data-file" -> OTHER_FILE;
+            case "wait.folder", "wait.same-columns" -> FOLDER;
+            case "wait.too-long-to-propose", "wait.other-place" -> OTHER_PLACE;
+            case "wait.many-proposals" -> FEWER_PROPOSALS;
+            case "wait.space", "wait.disk" -> SPACE;
+            default -> withoutCode(reason.english());
+        };
+    }
+
+    /** Events of earlier releases have only an English text. */
+    private static WaitReason withoutCode(String text) {
+        if (FileArrived.isForProposal(text)) {
+            return PROPOSAL;
+        }
+        return text.startsWith("a name that matches ") ? NAME : OTHER;
+    }
+}
