@@ -1,6 +1,5 @@
 -- What the person who signs must know about the total.
-SELECT remark FROM mixed_units JOIN column_labels USING (column_name) WHERE arrays_overlap(roles, array('quantity', 'amount'))
-UNION ALL SELECT remark FROM omitted_rows WHERE reason <> 'waiting' -- the warnings list these
+SELECT remark FROM omitted_rows WHERE reason <> 'waiting' -- the warnings list these
 UNION ALL SELECT remark FROM excused
 UNION ALL SELECT remark FROM warnings
 UNION ALL SELECT if(language = 'ru', 'Суммы не подсчитаны: укажите столбец amount в свойстве landfall.report контракта.',

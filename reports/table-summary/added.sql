@@ -1,2 +1,2 @@
 -- The columns that have totals. Prices, ratios and readings have only means.
-SELECT channel_no FROM figures WHERE adds_up
+SELECT figure_no FROM figures WHERE adds_up

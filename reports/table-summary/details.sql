@@ -1,2 +1,2 @@
 -- The columns that get a chapter: those with a chart or with categories.
-SELECT channel_no FROM days UNION SELECT channel_no FROM categories
+SELECT figure_no FROM days UNION SELECT figure_no FROM categories

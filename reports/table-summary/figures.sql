@@ -1,5 +1,7 @@
--- One row for each column with numbers. Its first column ties categories and charts to it.
-SELECT channel_no, label_and_unit AS name, adds_up, count(reading) AS number,
-       if(adds_up, sum(reading), NULL) AS total, sum(reading) / count(reading) AS mean, min(reading) AS lowest, max(reading) AS highest,
-       CASE WHEN bool_and(reading = floor(reading)) THEN 0 WHEN max(abs(reading)) < 0.1 THEN 6 ELSE 2 END AS digits
-FROM exact JOIN column_labels USING (channel_no) GROUP BY channel_no, label_and_unit, adds_up ORDER BY channel_no
+-- One row for each figure. Its first column ties categories and charts to it. The casts keep ten decimals of the mean.
+SELECT figure_no, name, adds_up, count(value) AS number,
+       sum(value) FILTER (WHERE adds_up AND replaced_on IS NULL) AS total,
+       try_divide(try_cast(sum(weighted) AS DECIMAL(32, 12)), try_cast(sum(weight) AS DECIMAL(30, 8))) AS mean,
+       min(value) AS lowest, max(value) AS highest,
+       CASE WHEN bool_and(value = floor(value)) THEN 0 WHEN max(abs(value)) < 0.1 THEN 6 ELSE 2 END AS digits
+FROM exact JOIN heads USING (figure_no) WHERE remark IS NULL GROUP BY figure_no, name, adds_up ORDER BY figure_no

@@ -1,1 +1,2 @@
-SELECT remark FROM mixed_units JOIN column_labels USING (column_name) WHERE channel_no IS NOT NULL ORDER BY channel_no
+-- The columns with too many currencies or units for a total of each.
+SELECT remark FROM heads WHERE remark IS NOT NULL ORDER BY figure_no

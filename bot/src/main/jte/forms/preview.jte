@@ -50,7 +50,11 @@
           <tr class="${row.kind()}"><td><bdi>${row.name()}</bdi></td>@for(String figure : row.figures())<td class="number">${figure}</td>@endfor</tr>
         @endfor
       </tbody>
-      <tfoot><tr class="group"><td>${view.total().name()}</td>@for(String figure : view.total().figures())<td class="number">${figure}</td>@endfor</tr></tfoot>
+      <tfoot>
+        @for(PreviewView.Shown total : view.totals())
+          <tr class="group"><td><bdi>${total.name()}</bdi></td>@for(String figure : total.figures())<td class="number">${figure}</td>@endfor</tr>
+        @endfor
+      </tfoot>
     </table>
   </div>
 @endif

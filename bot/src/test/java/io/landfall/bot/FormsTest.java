@@ -106,6 +106,33 @@ class FormsTest {
     }
 
     @Test
+    void previewsEachCurrencyByItselfWithLastValuesAndWeightedMeans(@TempDir Path other) throws Exception {
+        offices.close();
+        offices = new Offices(
+                other,
+                Offices.CONTRACT.replace(
+                                "logicalType: date}",
+                                "logicalType: date}\n      - {name: currency, logicalType: string}\n      - {name: rate, logicalType: number}")
+                        + "  - {property: landfall.overview, value: {last: [amount], means: {rate: amount}, per: {amount: [currency], rate: []}}}\n");
+        offices.store("a.csv", "North", "2026-01-31", 1, 100);
+        offices.store("b.csv", "North", "2026-02-01", 1, 60);
+        offices.store("c.csv", "North", "2026-02-20", 1, 30);
+        offices.store("d.csv", Offices.EAST, "2026-02-10", 1, 10);
+        offices.store("e.csv", "North", "2026-01-05", 1, 7);
+        offices.sql("alter table landfall.climate_daily add currency text, add rate float8");
+        offices.sql(
+                "update landfall.climate_daily set rate = _file, currency = (array['EUR', 'eur', 'EUR', 'EUR', 'USD'])[_file]");
+        offices.look();
+
+        // The means are (60 × 2 + 30 × 3 + 10 × 4) / 100, then 350 / 200 and 385 / 207.
+        assertThat(preview("group=_month&figure=SUM:amount&figure=AVG:rate"))
+                .contains("January 2026, EUR 100.00 1.00 February 2026, EUR 40.00 2.50 January 2026, USD 7.00 5.00"
+                        + " All together, EUR 40.00 1.75 All together, USD 7.00 5.00 All together – 1.8599");
+        assertThat(preview("group=currency&group=_year&figure=MAX:amount"))
+                .endsWith("USD 7.00 2026 7.00 All together, EUR 100.00 All together, USD 7.00 ");
+    }
+
+    @Test
     void sendsOneReportWhenItIsDueToThoseWhoMayStillSeeIt() throws Exception {
         Persons persons = new Persons(Set.of(), offices.lone.clock);
         offices.lone.database.change(transaction -> {

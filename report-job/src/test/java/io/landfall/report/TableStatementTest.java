@@ -84,7 +84,7 @@ class TableStatementTest {
                         "Total|||200|2,100.00|100.0%");
         Map<String, Double> written = formulas(workbook);
         assertThat(formulas(recalculated(workbook)))
-                .hasSize(20)
+                .hasSize(16)
                 .containsOnlyKeys(written.keySet())
                 .allSatisfy((cell, value) -> assertThat(value).as(cell).isCloseTo(written.get(cell), within(1e-9)));
     }

@@ -97,9 +97,8 @@ class TableTotalsTest {
                 .noneMatch(line -> line.contains("4,508.60") || line.startsWith("No file for"));
         assertThat(sales.report(
                         new ReportScope.PeriodReport("sales", Extent.ALL, "summary", Optional.of("table-summary"))))
-                .contains(
-                        "The figures of «Amount» mix different currencies or units (4,401.10 Tea; 100.00 Jam; 7.50 without a unit).",
-                        "Price|6|–|59.75|1.00|100.01");
+                .contains("Amount, Tea|4|4,401.10|1,100.28|1.00|2,500.00", "Price, Jam|1|–|50.00|50|50")
+                .noneMatch(line -> line.contains("4,508.60"));
     }
 
     @Test

@@ -132,7 +132,7 @@ final class TestHistory {
         return version;
     }
 
-    private void write(String path, byte[] content) throws IOException {
+    void write(String path, byte[] content) throws IOException {
         Path target = warehouse.root().resolve(path);
         Files.createDirectories(target.getParent());
         Files.write(target, content);

@@ -13,6 +13,7 @@ import java.text.DecimalFormatSymbols;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.temporal.IsoFields;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
@@ -50,7 +51,7 @@ public record PreviewView(DatasetContract contract, ReportPlan plan, PlanPreview
         return preview.groups().stream()
                 .flatMap(group -> Stream.concat(
                         Stream.of(shown(plan.groups().size() == 1 ? "" : "group", name(0, group), group)),
-                        preview.lines().getOrDefault(group.key(), List.of()).stream()
+                        preview.lines().getOrDefault(group.group(), List.of()).stream()
                                 .map(line -> shown("line", name(1, line), line))))
                 .limit(MAX_SHOWN)
                 .toList();
@@ -62,8 +63,10 @@ public record PreviewView(DatasetContract contract, ReportPlan plan, PlanPreview
                 + preview.lines().values().stream().mapToInt(List::size).sum();
     }
 
-    public Shown total() {
-        return shown("", texts.said(Message.of("builder.total")), preview.total());
+    public List<Shown> totals() {
+        return preview.totals().stream()
+                .map(total -> shown("", withUnit(texts.said(Message.of("builder.total")), total), total))
+                .toList();
     }
 
     private Shown shown(String kind, String name, Line line) {
@@ -82,7 +85,15 @@ public record PreviewView(DatasetContract contract, ReportPlan plan, PlanPreview
     }
 
     private String name(int index, Line line) {
-        String group = plan.groups().get(index);
+        return withUnit(name(plan.groups().get(index), line), line);
+    }
+
+    /** A group may be the currency itself. */
+    private static String withUnit(String name, Line line) {
+        return line.unit().isEmpty() || line.unit().equals(line.key()) ? name : name + ", " + line.unit();
+    }
+
+    private String name(String group, Line line) {
         if (line.key().isEmpty()) {
             return texts.said(ReportPlan.nameOfMissing(group));
         }
@@ -113,11 +124,15 @@ public record PreviewView(DatasetContract contract, ReportPlan plan, PlanPreview
 
     private Stream<Line> drawn() {
         boolean isTime = ReportPlan.TIMES.contains(plan.groups().get(0));
-        return preview.groups().stream()
+        Stream<Line> lines = preview.groups().stream()
                 .filter(line -> plan.chart() != ReportPlan.Chart.NONE
+                        && line.isDrawn()
                         && line.figures().get(0).isPresent()
-                        && !(isTime && line.key().isEmpty()))
-                .limit(isTime ? MAX_POINTS : ReportPlan.MAX_DRAWN);
+                        && !(isTime && line.key().isEmpty()));
+        return isTime
+                ? lines.limit(MAX_POINTS)
+                : lines.sorted(Comparator.comparingDouble(PreviewView::value).reversed())
+                        .limit(ReportPlan.MAX_DRAWN);
     }
 
     private DoubleSummaryStatistics range() {

@@ -25,18 +25,30 @@ import java.util.Optional;
  * The figures of a report's plan, from PostgreSQL, which answers faster than a report is made.
  *
  * @param groups by the plan's first group, in the report's order
- * @param lines by its second group, for each key of the first
+ * @param lines by its second group, for the {@link Line#group} of each of the first
+ * @param totals one for each currency or unit, and one of the figures that have only one
  * @param isTooLong whether a document can't have so many lines
  */
 public record PlanPreview(
-        List<Line> groups, Map<String, List<Line>> lines, Line total, boolean isTooLong, List<Message> warnings) {
+        List<Line> groups,
+        Map<String, List<Line>> lines,
+        List<Line> totals,
+        boolean isTooLong,
+        List<Message> warnings) {
     /** The rows of a query that a document can show. */
     public static final int MAX_LINES = 20_000;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    /** A group of rows. Its key is empty if they have no value, and the first day in ISO 8601 if it is a time. */
-    public record Line(String key, List<Optional<BigDecimal>> figures) {}
+    /**
+     * A group of rows.
+     *
+     * @param group identifies its first group and its units
+     * @param key empty if they have no value, and the first day in ISO 8601 if it is a time
+     * @param unit empty unless a figure has several
+     * @param isDrawn false if the first figure has several units, and this is not the largest
+     */
+    public record Line(String group, String key, String unit, boolean isDrawn, List<Optional<BigDecimal>> figures) {}
 
     /** Calculates a checked plan for fixed days, as long as the browser waits; empty if there are no rows. */
     public static Optional<PlanPreview> read(

@@ -5,10 +5,7 @@ import io.landfall.bot.totals.PublishedFiles;
 import io.landfall.bot.totals.PublishedTable;
 import io.landfall.bot.totals.Queries;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.message.Message;
-import io.landfall.contract.total.UnitTotals;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,16 +116,5 @@ record ShownRows(PublishedTable table, PublishedFiles files, List<Field> fields)
             }
         }
         return Optional.empty();
-    }
-
-    /** A warning for each of these numbers that has several currencies or units in the rows that meet a condition. */
-    List<Message> mixedUnits(List<String> numbers, String condition) throws SQLException {
-        List<Message> warnings = new ArrayList<>();
-        for (String name : numbers) {
-            UnitTotals.of(table.sumsByUnit(table.rules().measure(name), files.condition() + " AND " + condition))
-                    .warning(named(fields, name).map(Field::title).orElse(name))
-                    .ifPresent(warnings::add);
-        }
-        return warnings;
     }
 }

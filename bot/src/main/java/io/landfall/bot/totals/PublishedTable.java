@@ -87,7 +87,7 @@ public record PublishedTable(Queries queries, TotalRules rules, String name, Lis
     }
 
     /** The term for the currency or unit of a number in a row; empty if all rows have the same. */
-    Optional<String> unit(Measure measure) {
+    public Optional<String> unit(Measure measure) {
         return measure.per().stream()
                 .flatMap(column -> values(column, any -> true, field -> field.term() + "::text").stream())
                 .map(term -> "coalesce(" + term + ", '')")

@@ -9,6 +9,7 @@ import io.landfall.contract.form.saved.FormArchive;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.report.plan.PlanQueries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,16 @@ public final class OpenForm implements AutoCloseable {
     /** The dataset's saved form of this name, or else that of the installation. */
     static OpenForm find(FormStore saved, Path installed, String dataset, String name) throws IOException {
         Optional<FormVersion> version = saved.inForce(dataset, name);
-        return version.isPresent() ? unpack(saved.archive(version.get()), name) : new OpenForm(installed, name, false);
+        if (version.isEmpty()) {
+            return new OpenForm(installed, name, false);
+        }
+        FormArchive archive = saved.archive(version.get());
+        return unpack(
+                version.get()
+                        .plan()
+                        .map(plan -> new PlanQueries(plan).renewed(archive))
+                        .orElse(archive),
+                name);
     }
 
     /** Unpacks a form under a valid name. */

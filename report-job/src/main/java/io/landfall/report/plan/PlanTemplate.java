@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
-import org.apache.xmlbeans.XmlCursor;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTRow;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTTbl;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTTc;
@@ -32,10 +31,8 @@ final class PlanTemplate {
     private final List<String> figures;
     private final int groups;
     private final int figureWidth;
-    private final boolean mayMixUnits;
 
-    PlanTemplate(ReportPlan plan, List<String> figures, boolean mayMixUnits) {
-        this.mayMixUnits = mayMixUnits;
+    PlanTemplate(ReportPlan plan, List<String> figures) {
         this.plan = plan;
         this.figures = figures;
         this.groups = plan.groups().size();
@@ -53,13 +50,6 @@ final class PlanTemplate {
                         .filter(paragraph -> paragraph.getText().startsWith("{{chart."))
                         .findFirst()
                         .orElseThrow()));
-            }
-            if (mayMixUnits) {
-                for (String mark : List.of("{{#mixed}}", "{{mixed.remark}}", "{{/mixed}}")) {
-                    try (XmlCursor table = document.getTableArray(0).getCTTbl().newCursor()) {
-                        document.insertNewParagraph(table).createRun().setText(mark);
-                    }
-                }
             }
             fill(document.getTableArray(0).getCTTbl(), headers);
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -93,6 +83,7 @@ final class PlanTemplate {
                     .setLeft(BigInteger.valueOf(170));
             add(table, line, "{{/groups}}", empty);
         }
+        add(table, total, "{{" + PlanQueries.UNIT_TOTALS + ".name}}", marks(PlanQueries.UNIT_TOTALS));
         add(table, total, Message.of("builder.total").in(plan.language()), marks("total"));
     }
 

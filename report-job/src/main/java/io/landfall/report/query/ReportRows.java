@@ -288,7 +288,7 @@ final class ReportRows {
         source.rules().measures().forEach(measure -> names.addAll(measure.columns()));
         source.sameKey().ifPresent(key -> names.addAll(key.columns()));
         source.channels().forEach(channel -> names.add(channel.name()));
-        source.form().queries().values().forEach(query -> names.addAll(List.of(query.split("\\W+", -1))));
+        names.addAll(source.wordsOfQueries());
         return names::contains;
     }
 }

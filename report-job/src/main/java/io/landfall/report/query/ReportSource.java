@@ -26,7 +26,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -122,6 +124,13 @@ public record ReportSource(
         return files.all().stream()
                 .filter(file -> isChosen.test(file.name()) && ((hasTime && file.hasRows()) || isWithin(file.entry())))
                 .toList();
+    }
+
+    /** Among them are the names of the columns that its queries read. */
+    Set<String> wordsOfQueries() {
+        return form.queries().values().stream()
+                .flatMap(query -> Stream.of(query.split("\\W+", -1)))
+                .collect(Collectors.toSet());
     }
 
     TotalRules rules() {

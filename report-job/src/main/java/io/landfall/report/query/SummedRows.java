@@ -127,6 +127,16 @@ final class SummedRows {
         return new Figures(rules, since(firstRead())).of(rules.measure(number.name()));
     }
 
+    /** The same for the rows of the report alone. */
+    Stream<Figure> byUnitInReport(Column number) {
+        return new Figures(rules, current()).of(rules.measure(number.name()));
+    }
+
+    /** The local time by which the last value is found. */
+    org.apache.spark.sql.Column micros() {
+        return micros;
+    }
+
     /** The units of a column in the rows of the report. */
     UnitTotals countedUnits(Column number) {
         return UnitTotals.of(new Figures(rules, current()).sums(rules.measure(number.name())));

@@ -1,7 +1,10 @@
 package io.landfall.report.query;
 
+import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.ExcusedPeriods;
+import io.landfall.contract.total.UnitTotals;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -28,14 +31,18 @@ final class TotalTables {
             "warnings",
             "excused",
             "mixed_units",
+            "summed_rows",
+            "summed_columns",
             "file_senders");
 
     private final SparkSession spark;
     private final ReportSource source;
+    private final ReportRows report;
     private final SummedRows rows;
     private final Supplier<List<Row>> expected;
     private final Supplier<ExcusedPeriods> excused;
     private @Nullable SumTables sums;
+    private @Nullable NumberTables numbers;
 
     TotalTables(
             SparkSession spark,
@@ -45,6 +52,7 @@ final class TotalTables {
             Supplier<ExcusedPeriods> excused) {
         this.spark = spark;
         this.source = source;
+        this.report = rows;
         this.rows = new SummedRows(source, rows);
         this.expected = expected;
         this.excused = excused;
@@ -67,6 +75,8 @@ final class TotalTables {
                 table(SourceTables.WARNING_COLUMNS, new SourceTables(source, rows).warnings(expected, excused));
             case "excused" -> table(SourceTables.WARNING_COLUMNS, new SourceTables(source, rows).excused(excused));
             case "mixed_units" -> table("column_name STRING, remark STRING", mixedUnits());
+            case "summed_rows" -> numbers().rows(report, named("file_senders"));
+            case "summed_columns" -> table(NumberTables.COLUMNS, numbers().columns());
             case "file_senders" ->
                 table(
                         "_file_id STRING, _sender STRING",
@@ -85,12 +95,34 @@ final class TotalTables {
 
     private List<Row> mixedUnits() {
         return OverviewColumns.numbers(source.contract().columns()).stream()
-                .flatMap(column -> rows
-                        .countedUnits(column)
-                        .warning(new Labels(source).of(column).title())
-                        .stream()
+                .flatMap(column -> warning(column).stream()
                         .map(warning -> RowFactory.create(column.name(), warning.in(source.language()))))
                 .toList();
+    }
+
+    /** It gives the plain sum of each unit only if that is the column's total. */
+    private Optional<Message> warning(Column column) {
+        UnitTotals units = rows.countedUnits(column);
+        String title = new Labels(source).of(column).title();
+        return switch (source.rules().measure(column.name()).summary()) {
+            case SUM, NONE -> units.warning(title);
+            case LAST, MEAN ->
+                Optional.of(Message.of("totals.mixed")
+                                .with("column", title)
+                                .with(
+                                        "parts",
+                                        Message.all(units.parts().stream()
+                                                .map(UnitTotals.Part::unit)
+                                                .toList())))
+                        .filter(any -> units.isMixed());
+        };
+    }
+
+    private NumberTables numbers() {
+        if (numbers == null) {
+            numbers = new NumberTables(source, rows);
+        }
+        return numbers;
     }
 
     private SumTables sums() {

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.internal.summary.Summaries;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.util.ArrayList;
@@ -72,9 +73,16 @@ public record ReportPlan(String title, String language, List<String> groups, Lis
             String name = column.isEmpty()
                     ? ""
                     : contract.columns().get(contract.indexOf(column)).titleWithUnit();
+            Summaries declared = contract.overview().summaries();
             return switch (aggregate) {
-                case SUM -> Message.of("builder.sum").with("column", name);
-                case AVG -> Message.of("builder.mean").with("column", name);
+                case SUM ->
+                    declared.last().contains(column)
+                            ? Message.of("totals.last").with("column", name)
+                            : Message.of("builder.sum").with("column", name);
+                case AVG ->
+                    declared.means().containsKey(column)
+                            ? Message.of("totals.mean").with("column", name)
+                            : Message.of("builder.mean").with("column", name);
                 case MIN -> Message.of("builder.lowest").with("column", name);
                 case MAX -> Message.of("builder.highest").with("column", name);
                 case COUNT -> Message.of("builder.count");

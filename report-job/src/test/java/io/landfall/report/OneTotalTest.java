@@ -1,0 +1,218 @@
+package io.landfall.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.form.saved.FormArchive;
+import io.landfall.contract.form.saved.FormSchedule;
+import io.landfall.contract.form.saved.FormStore;
+import io.landfall.contract.form.saved.FormVersion;
+import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.form.saved.ReportPlan.Aggregate;
+import io.landfall.contract.form.saved.ReportPlan.Figure;
+import io.landfall.contract.json.Json;
+import io.landfall.report.job.ReportOutcome;
+import io.landfall.report.job.ReportScope;
+import io.landfall.report.plan.PlanForm;
+import io.landfall.report.query.Extent;
+import io.landfall.report.spark.TestSpark;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
+import org.apache.poi.xwpf.usermodel.XWPFDocument;
+import org.apache.poi.xwpf.usermodel.XWPFTableRow;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Built reports, {@code table-summary} and {@code table-statement} add up as the contract says. */
+class OneTotalTest {
+    private static final String CONTRACT = TestHistory.CONTRACT.replace(
+            "form: table-totals, columns: {time: ordered}",
+            "form: table-totals, columns: {item: item, category: item, quantity: quantity, amount: price}");
+    private static final Figure QUANTITY = new Figure(Aggregate.SUM, "quantity");
+
+    @TempDir
+    private Path folder;
+
+    private TestHistory history;
+
+    @BeforeEach
+    void beginsAHistory() throws IOException {
+        history = new TestHistory(folder, CONTRACT);
+    }
+
+    /** The item serves as a currency or unit, too. */
+    private void store(String overview, String more) throws IOException {
+        history.apply(CONTRACT.replace("booked, category: item", "booked, " + overview) + more);
+        history.accept("1.csv", 1, "North", "2026-02-10T12:00", "'kg', 100, 1", "'pcs', 7, 2");
+        history.accept("2.csv", 1, "North", "2026-03-01T12:00", "'kg', 50, 4");
+        history.accept("3.csv", 1, "North", "2026-03-09T12:00", "'Kg.', 30, 8");
+        history.accept("4.csv", 1, "South", "2026-03-05T12:00", "'kg', 20, 16");
+    }
+
+    @Test
+    void unitsAreNeverAddedTogether() throws IOException {
+        store("sums: [quantity, price], per: {quantity: [item]}", "");
+
+        assertThat(built(List.of("_month", "_sender"), QUANTITY, new Figure(Aggregate.COUNT, "")))
+                .containsSequence(
+                        "February 2026, Kg.|100|1",
+                        "North|100|1",
+                        "March 2026, Kg.|100|3",
+                        "North|80|2",
+                        "South|20|1",
+                        "February 2026, pcs|7|1",
+                        "North|7|1",
+                        "All together, Kg.|200|4",
+                        "All together, pcs|7|1",
+                        "All together|–|5");
+        assertThat(document("table-summary"))
+                .containsSequence(
+                        "Quantity, Kg.|4|200|50.00|20|100", "Quantity, pcs|1|7|7.00|7|7", "Price, EUR|5|31|6.20|1|16");
+        assertThat(statement())
+                .containsSubsequence(
+                        "1|kg, Kg.|2026-02-10|100|1.00|3.2%",
+                        "Subtotal||||3.00|9.7%",
+                        "Subtotal|||100|28.00|90.3%",
+                        "Total||||31.00|100.0%",
+                        "Total, Kg.|||200||",
+                        "Total, pcs|||7||");
+    }
+
+    @Test
+    void aStatementHasATotalForEachCurrency() throws IOException {
+        store("sums: [quantity, price], per: {price: [item]}", "");
+
+        assertThat(statement())
+                .containsSubsequence(
+                        "February 2026, Kg.|||||",
+                        "March 2026, Kg.|||||",
+                        "Subtotal|||100|28.00|96.6%",
+                        "Total, Kg.|||200|29.00|100.0%",
+                        "February 2026, pcs|||||",
+                        "1|pcs|2026-02-10|7|2.00|100.0%",
+                        "Total, pcs|||7|2.00|100.0%")
+                .noneMatch(line -> line.contains("31.00"));
+    }
+
+    @Test
+    void lastValuesAreNotAddedAndMeansAreWeighted() throws IOException {
+        store("sums: [], last: [quantity], means: {price: quantity}", "");
+
+        // (100 × 1 + 7 × 2) / 107, (50 × 4 + 30 × 8 + 20 × 16) / 100, and 874 / 207
+        assertThat(built(List.of("_month"), QUANTITY, new Figure(Aggregate.AVG, "price")))
+                .containsSequence(
+                        "Month|Quantity (last value)|Price, EUR (weighted mean)",
+                        "February 2026|107|1.0654",
+                        "March 2026|50|7.60",
+                        "All together|50|4.2222");
+        assertThat(document("table-summary"))
+                .contains("Quantity (last value)|5|50|41.40|7|100", "Price, EUR (weighted mean)|5|–|4.22|1|16");
+        assertThat(statement()).anyMatch(line -> line.startsWith("Total|||50|"));
+    }
+
+    @Test
+    void theDatesOfSnapshotsAreNotAdded() throws IOException {
+        store("sums: [quantity]", "  - {property: landfall.series, value: snapshots}\n");
+
+        assertThat(built(List.of("_sender"), QUANTITY)).containsSequence("North|30", "South|20", "All together|50");
+        assertThat(document("table-summary")).contains("Quantity|2|50|25.00|20|30");
+        assertThat(statement()).contains("Total|||50|24.00|100.0%");
+    }
+
+    @Test
+    void aReportThatWasBuiltWithOlderQueriesKeepsItsTemplateAndUnitsApart() throws IOException {
+        store("sums: [quantity], per: {quantity: [item]}", "");
+        ByteArrayOutputStream template = new ByteArrayOutputStream();
+        try (XWPFDocument document = new XWPFDocument()) {
+            document.createStyles();
+            XWPFTableRow row = document.createTable(1, 2).getRow(0);
+            row.getCell(0).setText("{{groups.name}}");
+            row.getCell(1).setText("{{groups.figure1}}");
+            document.createParagraph().createRun().setText("Total: {{total.figure1}}");
+            document.write(template);
+        }
+        save(
+                plan(List.of("_year"), QUANTITY),
+                new FormArchive(Map.of(
+                        "form.yaml", utf8("title: A\ncolumns: {time: {type: time}}"),
+                        "groups.sql", utf8("SELECT year(time) AS name, sum(quantity) AS figure1 FROM rows GROUP BY 1"),
+                        "total.sql", utf8("SELECT sum(quantity) AS figure1 FROM rows"),
+                        "template.docx", template.toByteArray())));
+
+        assertThat(document("mine"))
+                .containsSequence(
+                        "2026, Kg.|200", "2026, pcs|7", "All together, Kg.|200", "All together, pcs|7", "Total: –");
+    }
+
+    @Test
+    void aFormWithItsOwnSumsStillGetsTheWarning() throws IOException {
+        store("sums: [quantity], per: {quantity: [item]}", "");
+        TestWarehouse.form(folder.resolve("forms/own"), "title: A", "SELECT remark AS number FROM mixed_units");
+
+        ReportOutcome outcome = history.warehouse()
+                .job(TestSpark.SPARK, folder, folder.resolve("forms"), folder)
+                .run(all("own"));
+        assertThat(DocumentTexts.docx(DocumentTexts.of(folder, (ReportOutcome.Ready) outcome, "docx")))
+                .contains("The figures of «Quantity» mix different currencies or units (200 Kg.; 7 pcs).");
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static ReportPlan plan(List<String> groups, Figure... figures) {
+        return new ReportPlan("Stock", "en", groups, List.of(figures), ReportPlan.Chart.COLUMNS);
+    }
+
+    private List<String> built(List<String> groups, Figure... figures) throws IOException {
+        ReportPlan plan = plan(groups, figures);
+        save(plan, new PlanForm(plan, new ContractFolder(folder).of("stock")).archive());
+        return document("mine");
+    }
+
+    private void save(ReportPlan plan, FormArchive archive) throws IOException {
+        String hash = DigestUtils.sha256Hex(archive.zip());
+        FormVersion version = new FormVersion(
+                "stock",
+                "mine",
+                1,
+                FormVersion.Step.BUILT,
+                plan.title(),
+                hash,
+                archive.names(),
+                Optional.of(plan),
+                false,
+                FormSchedule.NONE,
+                "c",
+                "web",
+                Instant.EPOCH);
+        history.write(FormStore.archivePath(hash), archive.zip());
+        history.write(FormStore.entryPath(1), Json.bytes(version));
+    }
+
+    private List<String> document(String form) throws IOException {
+        return DocumentTexts.docx(made(form, "docx"));
+    }
+
+    private List<String> statement() throws IOException {
+        return DocumentTexts.xlsx(made("table-statement", "xlsx"), "Statement");
+    }
+
+    private Path made(String form, String format) throws IOException {
+        ReportOutcome outcome =
+                history.warehouse().job(TestSpark.SPARK, folder, folder).run(all(form));
+        assertThat(outcome).isInstanceOf(ReportOutcome.Ready.class);
+        return DocumentTexts.of(folder, (ReportOutcome.Ready) outcome, format);
+    }
+
+    private static ReportScope all(String form) {
+        return new ReportScope.PeriodReport("stock", Extent.ALL, "all", Optional.of(form));
+    }
+}
