@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.layout.Reading;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -204,7 +204,8 @@ class FileDatesTest {
                 .containsExactly("2026-04-05");
         assertThatThrownBy(() -> column(contract, "a.csv", alone, Map.of(asked.id(), Question.REFUSE)))
                 .isInstanceOf(UnreadableFileException.class);
-        assertThat(FileDates.offered("a.csv", Optional.empty(), Map.of("title.1", line)))
+        assertThat(FileDates.offered(DateSource.TITLE, "a.csv", List.of(), Map.of("title.1", line))
+                        .flatMap(FileDates.Offered::value))
                 .isEmpty();
         assertThat(column(contract, "a.csv", Reading.utf8("Stock in March 2026\n" + line + "\n\n" + ROWS), Map.of()))
                 .containsExactly("2026-03-31");
