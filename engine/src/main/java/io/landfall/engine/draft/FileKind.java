@@ -3,6 +3,7 @@ package io.landfall.engine.draft;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.value.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,6 +27,8 @@ public record FileKind(String stem, String extension, String packing) {
 
     private static final Pattern DOCUMENT = Pattern.compile("(?is).*read[-_ ]?me.*|licen[cs]e(\\.txt)?"
             + "|.*\\.(pdf|docx?|odt|rtf|pptx?|png|jpe?g|gif|svg|ya?ml|md|rst|lock|py|sh|r|sql|ipynb)");
+
+    private static final Pattern WORD = Pattern.compile("(?<=[-_ .(])(\\p{L}+|\\d)|\\d{4}");
 
     private static final List<String> TABLES =
             List.of("csv", "xlsx", "xlsm", "xls", "ods", "html", "htm", "xml", "dbf");
@@ -63,6 +66,21 @@ public record FileKind(String stem, String extension, String packing) {
         // Beside a date, a small number names a form or a shop. Alone at the end, it counts files.
         String name = undated.equals(stem(path)) ? undated.replaceFirst("[-_]\\d+$", "") : undated;
         return HeaderKey.tidy(VARYING.matcher(name).replaceAll(" ").replaceAll("^[-_ .\\d]+|[-_ .()]+$", ""));
+    }
+
+    /** The {@link #family} as release 1.1 took it: the name up to its first number or month. */
+    public static String firstWords(String path) {
+        if (path.contains("/")) {
+            return family(path);
+        }
+        String name = " " + stem(path).replaceFirst("^[-_ .\\d]+", "");
+        int end = WORD.matcher(name)
+                .results()
+                .filter(word -> Character.isDigit(word.group().charAt(0)) || Vocabulary.month(word.group()) > 0)
+                .mapToInt(word -> word.start())
+                .findFirst()
+                .orElse(name.length());
+        return HeaderKey.tidy(name.substring(0, end).replaceFirst("[-_ .(]+$", ""));
     }
 
     /** Whether a remembered name is the {@link #family} of a path, or its first words. */

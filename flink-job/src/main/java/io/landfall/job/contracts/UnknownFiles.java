@@ -94,7 +94,7 @@ final class UnknownFiles {
         if (isForNewDataset(file)) {
             return proposeAsked(file, dataset, suggested, inForce);
         }
-        List<String> owners = withName(inForce, FileKind.family(file.name())::equalsIgnoreCase);
+        List<String> owners = owners(file, inForce);
         if (owners.size() == 1) {
             return move(file, dataset, owners.get(0));
         }
@@ -116,6 +116,18 @@ final class UnknownFiles {
             return Optional.empty();
         }
         return Optional.of(propose(file, folder, dataset, inForce));
+    }
+
+    /** A contract without a series also takes the names that it took in release 1.1. */
+    private static List<String> owners(UnknownFile file, Map<String, DatasetContract> inForce) {
+        List<String> exact = withName(inForce, FileKind.family(file.name())::equalsIgnoreCase);
+        List<String> older = withName(inForce, FileKind.firstWords(file.name())::equalsIgnoreCase);
+        boolean isOlder = exact.size() != 1
+                && older.size() == 1
+                && inForce.values().stream()
+                        .anyMatch(contract -> older.contains(contract.dataset())
+                                && contract.series().isEmpty());
+        return isOlder ? older : exact;
     }
 
     private static List<String> withName(Map<String, DatasetContract> inForce, Predicate<String> fits) {

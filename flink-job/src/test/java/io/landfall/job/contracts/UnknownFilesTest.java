@@ -13,6 +13,7 @@ import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.config.JobContracts;
+import io.landfall.job.landing.commit.CatchUp;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,8 +66,13 @@ class UnknownFilesTest {
     }
 
     private Hdfs withSales() throws IOException {
+        return withSales("");
+    }
+
+    private Hdfs withSales(String properties) throws IOException {
         Hdfs hdfs = Hdfs.connect(folder.resolve("warehouse").toUri().toString());
-        String yaml = CONTRACT.formatted("sales") + "  - {property: landfall.inboxNames, value: [Sales, Form]}\n";
+        String yaml = CONTRACT.formatted("sales") + "  - {property: landfall.inboxNames, value: [Sales, Form]}\n"
+                + properties;
         new ApplyContracts(hdfs, Clock.systemUTC())
                 .apply(List.of(new Document("sales.odcs.yaml", yaml.getBytes(StandardCharsets.UTF_8))), "test");
         return hdfs;
@@ -89,8 +95,20 @@ class UnknownFilesTest {
     }
 
     @Test
-    void movesAFileOnlyIfItsNameDiffersInNothingButThePeriod() throws IOException {
+    void movesTheNamesThatRelease11MovedIfTheContractHasNoSeries() throws IOException {
         Hdfs hdfs = withSales();
+        String[] names = {"Sales June 2026.csv", "Sales 2026 forecast.csv", "Form 2 North January.csv", "Form 2.csv"};
+        for (String name : names) {
+            assertThat(send(hdfs, name, "rpm\n1\n")).isEmpty();
+        }
+        assertThat(send(hdfs, "Sales plan.csv", "rpm\n1\n")).contains("move it into sales if it belongs there");
+        assertThat(folder.resolve("sales").toFile().list()).containsExactlyInAnyOrder(names);
+    }
+
+    @Test
+    void movesAFileOnlyIfItsNameDiffersInNothingButThePeriod() throws IOException {
+        CatchUp.beginIfNew(Hdfs.connect(folder.resolve("warehouse").toUri().toString()));
+        Hdfs hdfs = withSales("  - {property: landfall.series, value: additions}\n");
         assertThat(send(hdfs, "Sales June 2026.csv", "rpm\n1\n")).isEmpty();
         for (String name : List.of("Sales 2026 forecast.csv", "Form 2 North January.csv", "Form 2.csv")) {
             assertThat(send(hdfs, name, "rpm\n1\n")).contains("move it into sales if it belongs there");
