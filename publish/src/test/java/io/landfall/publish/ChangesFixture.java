@@ -40,13 +40,18 @@ public abstract class ChangesFixture extends PublishedRowsFixture {
 
     /** Stores a version, which no change names yet. */
     protected final Version store(FileRef file) throws Exception {
+        return store(file, 10 * (ids.size() + 1));
+    }
+
+    /** The same with the values of n that follow a number. */
+    protected final Version store(FileRef file, int before) throws Exception {
         ids.add(file.key());
         UnitRef unit = UnitRef.of(file);
         Part part = part(
                 Part.Kind.CURATED,
                 Layout.curated(unit, DAY, 0),
-                "SELECT " + 10 * ids.size() + " + range AS n, make_date(2026, range, 1) AS day, range AS _row, "
-                        + of(file) + " FROM range(1, 4)");
+                "SELECT " + before + " + range AS n, make_date(2026, range, 1) AS day, range AS _row, " + of(file)
+                        + " FROM range(1, 4)");
         LedgerEntry.Builder entry = LedgerEntry.of(unit, file)
                 .ranges(List.of(new RangeResult(0, 0, 9, new RowCounts(ROWS, ROWS, 0, 0), Map.of(), List.of(part))));
         seal(unit, List.of(entry));

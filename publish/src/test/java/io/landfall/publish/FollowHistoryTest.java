@@ -27,6 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FollowHistoryTest extends ChangesFixture {
     private static final String ROWS = "SELECT n FROM landfall.wells_north ORDER BY n";
 
+    private static final String INDEX =
+            "SELECT indisunique FROM pg_index WHERE indexrelid = 'landfall.wells_north$same_key$'::regclass";
+
     @TempDir
     private Path outbox;
 
@@ -181,9 +184,35 @@ class FollowHistoryTest extends ChangesFixture {
         assertThat(read("SELECT * FROM landfall.mine ORDER BY n"))
                 .containsExactly("11|1", "13|1", "21|2", "22|2", "23|2");
         assertThat(read("SELECT n FROM landfall.wells_north$same_key")).containsExactly("12");
-        assertThat(read("SELECT tablename, indexdef LIKE '%UNIQUE%' FROM pg_indexes WHERE indexdef LIKE '%(n)'"))
-                .containsExactly("wells_north|f");
+        assertThat(read(INDEX)).containsExactly("t");
         assertThat(outbox())
                 .isEqualTo(Map.of("a.csv.csv", List.of("untouched"), "a.csv (2).csv", List.of("21", "22", "23")));
+    }
+
+    @Test
+    void keepsTheIndexOfTheKeyUniqueUnlessKeysRepeatAmongTheRowsThatCount() throws Exception {
+        publish(1, "{sameKey: reject}");
+        Version first = store(file("a.csv", 1));
+        commit(List.of(first));
+        follow();
+        execute("CREATE TABLE landfall.notes (n bigint REFERENCES landfall.wells_north (n))");
+        Version second = store(file("b.csv", 1), 10);
+        commit(List.of(second), end(first, 1), end(second, 2, 3));
+        follow();
+        commit(List.of(), end(first, 2, 3), end(second, 1));
+        follow();
+        assertThat(read("SELECT n, _file FROM landfall.wells_north ORDER BY n"))
+                .containsExactly("11|1", "12|2", "13|2");
+        assertThat(read("SELECT value, _file FROM landfall.rejects ORDER BY 1"))
+                .containsExactly("11|2", "12|1", "13|1");
+
+        execute("DROP TABLE landfall.notes");
+        commit(List.of(), end(second));
+        follow();
+        assertThat(read(ROWS)).containsExactly("11", "11", "12", "13");
+        assertThat(read(INDEX)).containsExactly("f");
+        commit(List.of(), end(first, 1, 2, 3));
+        follow();
+        assertThat(read(INDEX)).containsExactly("t");
     }
 }

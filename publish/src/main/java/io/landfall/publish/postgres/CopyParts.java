@@ -45,17 +45,25 @@ final class CopyParts {
     private final LocalParts parts;
     private final Connection postgres;
     private final Optional<ChosenRows> good;
+    private final boolean haveEnded;
 
     /**
      * Copies the rows of some files, and leaves out all others.
      *
      * @param numbers of these files, by key
      * @param good which of their good rows, by key
+     * @param haveEnded whether these go into the second table of {@code sameKey}
      */
-    CopyParts(LocalParts parts, Connection postgres, Map<String, Integer> numbers, Map<String, RowSet> good)
+    CopyParts(
+            LocalParts parts,
+            Connection postgres,
+            Map<String, Integer> numbers,
+            Map<String, RowSet> good,
+            boolean haveEnded)
             throws IOException, SQLException {
         this.parts = parts;
         this.postgres = postgres;
+        this.haveEnded = haveEnded;
         this.good = good.values().stream().allMatch(RowSet.ALL::equals)
                 ? Optional.empty()
                 : Optional.of(new ChosenRows(parts, "copied", good));
@@ -138,7 +146,10 @@ final class CopyParts {
                 || (keyed.limitsKeyLength() && keyBytes(rule, rows, columns) > TableKey.MAX_KEY_BYTES)) {
             keyed.dropIndex();
         }
-        copyRows(rows, cells(place, columns, FILE, ROW), place.table());
+        if (haveEnded) {
+            keyed.complete();
+        }
+        copyRows(rows, cells(place, columns, FILE, ROW), haveEnded ? keyed.name() : place.table());
     }
 
     /** The longest texts of the key's columns together. */

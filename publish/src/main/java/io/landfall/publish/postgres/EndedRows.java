@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
@@ -44,16 +45,34 @@ final class EndedRows {
 
     /** Ends rows, by the numbers of their files. */
     void end(Map<Integer, RowSet> rows) throws SQLException {
-        Optional<PublishRules.SameKey> rule = dataset.rules().sameKey();
-        String then = rule.isEmpty() ? "" : "INSERT INTO " + tables.ended() + " TABLE moved";
-        Optional<TableKey> key = rejects() ? tables.key(rule.orElseThrow()) : Optional.empty();
-        if (key.isPresent()) {
-            then = ", listed AS (INSERT INTO landfall.rejects SELECT '" + dataset.name() + "', _file, _row, NULL, '"
-                    + String.join(", ", rule.orElseThrow().columns()) + "', '" + KeyRule.RULE + "', concat_ws(', ', "
-                    + key.get().values()
-                    + "), '" + KeyRule.REASON + "', NULL FROM moved AS row) " + then;
+        if (dataset.rules().sameKey().isEmpty()) {
+            delete(tables.counting(), rows, "");
+            return;
         }
-        delete(tables.counting(), rows, then);
+        tables.complete();
+        String listed = rejecting("moved")
+                .map(insert -> ", listed AS (" + insert + ") ")
+                .orElse("");
+        delete(tables.counting(), rows, listed + "INSERT INTO " + tables.ended() + " TABLE moved");
+    }
+
+    /** Lists the rows that new files have in the second table as rejected, if the contract says so. */
+    void listRejected(Set<Integer> files) throws SQLException {
+        Optional<String> insert = files.isEmpty() ? Optional.empty() : rejecting(tables.ended());
+        if (insert.isPresent()) {
+            index(tables.ended());
+            queries.update(insert.get() + " WHERE _file = ANY (?)", (Object)
+                    files.stream().mapToInt(Integer::intValue).toArray());
+        }
+    }
+
+    /** The statement that lists the rows of a table as rejected. */
+    private Optional<String> rejecting(String table) throws SQLException {
+        Optional<PublishRules.SameKey> rule = dataset.rules().sameKey();
+        Optional<TableKey> key = rejects() ? tables.key(rule.orElseThrow()) : Optional.empty();
+        return key.map(found -> "INSERT INTO landfall.rejects SELECT '" + dataset.name() + "', _file, _row, NULL, '"
+                + String.join(", ", rule.orElseThrow().columns()) + "', '" + KeyRule.RULE + "', concat_ws(', ', "
+                + found.values() + "), '" + KeyRule.REASON + "', NULL FROM " + table + " AS row");
     }
 
     /** Moves rows back from the second table. */

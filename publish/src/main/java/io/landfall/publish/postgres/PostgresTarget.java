@@ -40,10 +40,15 @@ public final class PostgresTarget implements Target {
     /** Key of the lock that keeps a second publisher out; the letters "publish". */
     private static final long PUBLISHER = 0x7075626c697368L;
 
+    private static final String UNIQUE_VIOLATION = "23505";
     private static final Logger LOG = LoggerFactory.getLogger(PostgresTarget.class);
 
     private final Connection connection;
     private final Queries queries;
+
+    /** The datasets whose rows have not changed since their key got the best index that it can have. */
+    private final Set<String> indexed = new HashSet<>();
+
     private boolean isInTransaction;
 
     private PostgresTarget(Connection connection) {
@@ -143,6 +148,7 @@ public final class PostgresTarget implements Target {
     private void followRules(Dataset dataset) throws SQLException {
         SameKeyTable sameKey = new SameKeyTable(connection, dataset.name());
         sameKey.dropIndex();
+        indexed.remove(dataset.name());
         if (dataset.rules().sameKey().isEmpty()) {
             sameKey.drop();
         }
@@ -208,6 +214,7 @@ public final class PostgresTarget implements Target {
     @Override
     public void remove(Dataset of, Set<String> keys, Instant kept)
             throws IOException, InterruptedException, SQLException {
+        indexed.remove(of.name());
         FileTables files = new FileTables(connection, of);
         together(() -> files.remove(
                 files.find(keys).values().stream()
@@ -220,19 +227,36 @@ public final class PostgresTarget implements Target {
     @Override
     public void publish(Dataset of, List<PublishedVersion> versions, LocalParts parts)
             throws IOException, InterruptedException, SQLException {
+        indexed.remove(of.name());
         together(() -> {
-            Savepoint before = connection.setSavepoint();
             try {
-                new WriteRows(connection, of, parts).write(versions);
-            } catch (SQLException | RuntimeException e) {
-                if (!connection.isClosed()) {
-                    connection.rollback(before);
-                    connection.releaseSavepoint(before);
+                write(of, versions, parts);
+            } catch (SQLException e) {
+                if (!UNIQUE_VIOLATION.equals(e.getSQLState())
+                        || of.rules().sameKey().isEmpty()) {
+                    throw e;
                 }
-                throw e;
+                LOG.info(
+                        "keys of {} repeat among the rows that count, so their index is not unique for now", of.name());
+                new SameKeyTable(connection, of.name()).dropIndex();
+                write(of, versions, parts);
             }
-            connection.releaseSavepoint(before);
         });
+    }
+
+    private void write(Dataset of, List<PublishedVersion> versions, LocalParts parts)
+            throws IOException, InterruptedException, SQLException {
+        Savepoint before = connection.setSavepoint();
+        try {
+            new WriteRows(connection, of, parts).write(versions);
+        } catch (SQLException | RuntimeException e) {
+            if (!connection.isClosed()) {
+                connection.rollback(before);
+                connection.releaseSavepoint(before);
+            }
+            throw e;
+        }
+        connection.releaseSavepoint(before);
     }
 
     @Override
@@ -258,6 +282,11 @@ public final class PostgresTarget implements Target {
     public void finish(Dataset of, boolean keysStay, LocalParts parts)
             throws IOException, InterruptedException, SQLException {
         together(() -> new RowTables(connection).comment(of.name(), of.titles()));
+        Optional<PublishRules.SameKey> rule = of.rules().sameKey();
+        if (rule.isPresent() && !indexed.contains(of.name())) {
+            together(() -> new SameKeyTable(connection, of.name()).makeIndex(rule.get()));
+            indexed.add(of.name());
+        }
     }
 
     @Override

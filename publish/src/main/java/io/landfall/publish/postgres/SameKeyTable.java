@@ -61,7 +61,7 @@ final class SameKeyTable {
     }
 
     /** Makes or adds what is missing, once the dataset has a table. */
-    void complete(PublishRules.SameKey rule) throws SQLException {
+    void complete() throws SQLException {
         if (!exists(counting())) {
             return;
         }
@@ -72,13 +72,39 @@ final class SameKeyTable {
             queries.update("INSERT INTO landfall.tables VALUES (?, ?)", name(), dataset);
             new Readers(connection).allow(dataset, name());
         }
-        Optional<TableKey> key = exists("landfall." + index()) ? Optional.empty() : key(rule);
-        Optional<String> definition = key.isPresent()
+    }
+
+    /**
+     * Makes the index of the key. Programs may rely on its being unique, which it is unless the key is too long or repeats among the rows
+     * that count. They repeat between a new contract and its change, so a later call tries again.
+     */
+    void makeIndex(PublishRules.SameKey rule) throws SQLException {
+        boolean isUnique = !queries.numbers(
+                        "SELECT 1 FROM pg_index WHERE indexrelid = to_regclass(?) AND indisunique",
+                        "landfall." + index())
+                .isEmpty();
+        boolean isThere = exists("landfall." + index());
+        Optional<TableKey> key =
+                isUnique || (isThere && !limitsKeyLength()) || !exists(ended()) ? Optional.empty() : key(rule);
+        Optional<TableKey.Index> wanted = key.isPresent()
                 ? key.get().index(queries, "(TABLE " + counting() + " UNION ALL TABLE " + ended() + ") AS stored")
                 : Optional.empty();
-        if (definition.isPresent()) {
-            queries.update("CREATE INDEX " + index() + " ON " + counting() + " " + definition.get());
+        if (wanted.isEmpty()) {
+            return;
         }
+        String definition = index() + " ON " + counting() + " " + wanted.get().definition();
+        if (wanted.get().canBeUnique() && !repeats(key.orElseThrow())) {
+            dropIndex();
+            queries.update("CREATE UNIQUE INDEX " + definition);
+        } else if (!isThere) {
+            queries.update("CREATE INDEX " + definition);
+        }
+    }
+
+    private boolean repeats(TableKey key) throws SQLException {
+        return !queries.numbers("SELECT 1 FROM " + counting() + " AS row WHERE ROW(" + key.values()
+                        + ") IS NOT NULL GROUP BY " + key.values() + " HAVING count(*) > 1 LIMIT 1")
+                .isEmpty();
     }
 
     /** Whether the key has a B-tree, which takes no long values. */
@@ -87,16 +113,6 @@ final class SameKeyTable {
                         "SELECT amname FROM pg_class JOIN pg_am ON pg_am.oid = relam WHERE pg_class.oid = to_regclass(?)",
                         "landfall." + index())
                 .contains("btree");
-    }
-
-    /** Up to 1.1 the index was unique. It would refuse rows that count, as between a new contract and its change. */
-    void dropUniqueIndex() throws SQLException {
-        if (!queries.numbers(
-                        "SELECT 1 FROM pg_index WHERE indexrelid = to_regclass(?) AND indisunique",
-                        "landfall." + index())
-                .isEmpty()) {
-            dropIndex();
-        }
     }
 
     /** Drops the index of the key, and its twin on the second table, which releases up to 1.1 made. */

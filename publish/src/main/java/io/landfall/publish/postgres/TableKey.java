@@ -48,6 +48,14 @@ record TableKey(List<Field> fields) {
         }
     }
 
+    /**
+     * An index of the key.
+     *
+     * @param definition what follows a table in {@code CREATE INDEX}
+     * @param canBeUnique whether it is a B-tree of the whole key
+     */
+    record Index(String definition, boolean canBeUnique) {}
+
     /** The key in a table; empty if the table lacks one of its columns. */
     static Optional<TableKey> of(List<String> names, TableColumns table) {
         List<Field> fields = names.stream().map(table::holding).map(Field::new).toList();
@@ -61,8 +69,8 @@ record TableKey(List<Field> fields) {
         return fields.stream().map(field -> field.value("row.")).collect(Collectors.joining(", "));
     }
 
-    /** What follows a table in {@code CREATE INDEX}: a B-tree if their keys fit one, and otherwise a hash of the longest field. */
-    Optional<String> index(Queries queries, String table) throws SQLException {
+    /** The index for the rows of a table: a B-tree if their keys fit one, and otherwise a hash of the longest field. */
+    Optional<Index> index(Queries queries, String table) throws SQLException {
         List<Field> indexed = fields.stream().filter(Field::isIndexable).toList();
         long total = 0;
         int maxBytes = 0;
@@ -77,12 +85,14 @@ record TableKey(List<Field> fields) {
             }
         }
         if (total > MAX_KEY_BYTES) {
-            return Optional.of("USING hash (" + longest + ")");
+            return Optional.of(new Index("USING hash (" + longest + ")", false));
         }
         List<String> values = indexed.stream()
                 .limit(MAX_INDEX_COLUMNS)
                 .map(field -> field.value(""))
                 .toList();
-        return values.isEmpty() ? Optional.empty() : Optional.of("(" + String.join(", ", values) + ")");
+        return values.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Index("(" + String.join(", ", values) + ")", values.size() == fields.size()));
     }
 }

@@ -42,9 +42,6 @@ final class WriteRows {
     }
 
     void write(List<PublishedVersion> versions) throws IOException, InterruptedException, SQLException {
-        if (keepsEnded) {
-            sameKey.dropUniqueIndex();
-        }
         Map<String, FileTables.Listed> listed =
                 files.find(versions.stream().map(PublishedVersion::key).toList());
         files.remove(
@@ -63,14 +60,12 @@ final class WriteRows {
                 fresh.add(version);
             }
         }
+        ended.end(ending); // first, since the index of a key is unique
         insert(fresh);
         if (keepsEnded) {
-            sameKey.complete(dataset.rules().sameKey().orElseThrow());
-            ended.end(ending);
             ended.revive(returning);
         } else {
-            ended.end(ending);
-            copy(returning, List.of(Part.Kind.CURATED));
+            copy(returning, List.of(Part.Kind.CURATED), false);
         }
         files.describe(numbered);
     }
@@ -97,16 +92,24 @@ final class WriteRows {
         }
         Map<String, Integer> numbers = files.insert(entries, "sealed");
         Map<Integer, RowSet> rows = new LinkedHashMap<>();
+        Map<Integer, RowSet> displaced = new LinkedHashMap<>();
         for (PublishedVersion version : versions) {
             int number = Objects.requireNonNull(numbers.get(version.key()));
             numbered.put(number, version);
-            rows.put(number, keepsEnded ? RowSet.ALL : version.counting());
-            ending.put(number, keepsEnded ? version.ended() : RowSet.NONE);
+            rows.put(number, version.counting());
+            if (!version.ended().isEmpty()) {
+                displaced.put(number, version.ended());
+            }
         }
-        copy(rows, List.of(Part.Kind.CURATED, Part.Kind.TABLE, Part.Kind.QUARANTINE));
+        copy(rows, List.of(Part.Kind.CURATED, Part.Kind.TABLE, Part.Kind.QUARANTINE), false);
+        if (keepsEnded) {
+            sameKey.complete();
+            copy(displaced, List.of(Part.Kind.CURATED), true);
+            ended.listRejected(displaced.keySet());
+        }
     }
 
-    private void copy(Map<Integer, RowSet> rows, List<Part.Kind> kinds)
+    private void copy(Map<Integer, RowSet> rows, List<Part.Kind> kinds, boolean haveEnded)
             throws IOException, InterruptedException, SQLException {
         Map<String, Integer> numbers = new HashMap<>();
         Map<String, RowSet> good = new HashMap<>();
@@ -121,7 +124,7 @@ final class WriteRows {
             }
         }
         if (!once.isEmpty()) {
-            new CopyParts(parts, connection, numbers, good).all(dataset, once.values());
+            new CopyParts(parts, connection, numbers, good, haveEnded).all(dataset, once.values());
         }
     }
 }
