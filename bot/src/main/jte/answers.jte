@@ -5,8 +5,8 @@
 <div class="answers senders">
   @for(int place = 0; place < asked.question().choices().size(); place++)
     <div class="choice" role="group" aria-label="${texts.said(asked.answer(place))}">
-      <button class="${place == 0 ? "main" : ""}" data-post="/files/${asked.file().key()}/answer/${asked.action(place, false)}">${texts.said(asked.answer(place))}</button>
-      <span><bdi>${texts.said(asked.effect(place))}</bdi>@if(place == 0) · <b>${texts.get("version.recommended")}</b>@endif</span>
+      <button class="${asked.isRecommended(place) ? "main" : ""}" data-post="/files/${asked.file().key()}/answer/${asked.action(place, false)}">${texts.said(asked.answer(place))}</button>
+      <span><bdi>${texts.said(asked.effect(place))}</bdi>@if(asked.isRecommended(place)) · <b>${texts.get("version.recommended")}</b>@endif</span>
       @if(asked.canLast(place))
         <button class="quiet" data-post="/files/${asked.file().key()}/answer/${asked.action(place, true)}">${texts.get("question.lasting")}</button>
       @endif

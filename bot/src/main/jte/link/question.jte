@@ -13,7 +13,7 @@
     <div class="answer">
       @template.choiceRows(texts = texts, choice = choice, isDifference = question.kind() == Question.Kind.REPLACES)
       <button class="sentence${choice.value().equals(Question.REFUSE) ? " danger" : ""}" name="choice" value="${asked.choice(place)}">${texts.said(asked.answer(place))}</button>
-      @if(asked.isDoubt())<small><bdi>${texts.said(asked.effect(place))}</bdi>@if(place == 0) · <b>${texts.get("version.recommended")}</b>@endif</small>@endif
+      @if(asked.isDoubt())<small><bdi>${texts.said(asked.effect(place))}</bdi>@if(asked.isRecommended(place)) · <b>${texts.get("version.recommended")}</b>@endif</small>@endif
     </div>
   @endfor
   <p class="problem" role="alert"></p>

@@ -90,12 +90,13 @@ class WorkbooksTest {
         LedgerEntry split = drop("twice", "b.xlsx", book(HEADER + "A,1.5", HEADER + "B,0.3"));
         assertRepeats(copy, "a.csv");
         assertRepeats(split, "a.csv");
+        assertThat(copy.question().map(Question::kind)).contains(Question.Kind.SAME_ROWS);
         assertThat(rows(drop("twice", "c.xlsx", book(HEADER + "A,1.5\nB,0.4")))).hasSize(2);
         assertThat(drop("twice", "b.csv", csv("A,1.5\nB,0.3")).question().map(Question::kind))
                 .contains(Question.Kind.REPLACES);
 
         assertThat(answer(copy, "refuse").failure().orElseThrow().reason()).isEqualTo("refused");
-        assertThat(rows(answer(split, "add"))).containsExactly("A|1.5|M1", "B|0.3|M2");
+        assertThat(rows(answer(split, "store"))).containsExactly("A|1.5|M1", "B|0.3|M2");
         send("reprocess", text, Map.of());
         assertThat(rows(next(text))).hasSize(2);
     }
@@ -130,7 +131,7 @@ class WorkbooksTest {
         assertRepeats(second, "many/l.csv");
         assertRepeats(job.closed("twice", "many/k.xlsx", 1), "alone.csv");
         assertRepeats(drop("twice", "m.xlsx", book(HEADER + "M,1")), "many/m.csv");
-        assertThat(rows(answer(second, "add"))).containsExactly("L|1.0|M1");
+        assertThat(rows(answer(second, "store"))).containsExactly("L|1.0|M1");
     }
 
     @Test

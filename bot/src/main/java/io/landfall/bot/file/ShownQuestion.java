@@ -49,7 +49,7 @@ public record ShownQuestion(FileState first, List<FileRef> files, long count, bo
         return first.is(FileStatus.AMBER);
     }
 
-    /** Whether it is about rows that other files have too. Then its first answer is the recommended one. */
+    /** Whether it is about rows that other files have too. */
     public boolean isDoubt() {
         return Doubt.versionOf(question().id()).isPresent();
     }
@@ -63,6 +63,12 @@ public record ShownQuestion(FileState first, List<FileRef> files, long count, bo
                 .orElse(choice.label());
     }
 
+    public boolean isRecommended(int place) {
+        return first.doubt()
+                .map(doubt -> doubt.options().get(place).answer() == doubt.recommended())
+                .orElse(place == 0);
+    }
+
     /** What an answer does. */
     public Message effect(int place) {
         return first.doubt()
@@ -73,7 +79,7 @@ public record ShownQuestion(FileState first, List<FileRef> files, long count, bo
     /** Whether an answer can hold from now on. */
     public boolean canLast(int place) {
         return first.doubt()
-                .map(doubt -> !doubt.foreign() && doubt.options().get(place).answer() != Doubt.Answer.REFUSE)
+                .map(doubt -> doubt.canLast(doubt.options().get(place).answer()))
                 .orElseGet(() -> !isDoubt()
                         && Choices.canLast(question(), question().choices().get(place)));
     }

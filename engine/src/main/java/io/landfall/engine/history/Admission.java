@@ -174,8 +174,11 @@ final class Admission {
             return;
         }
         Case open = waits ? tryOut(pending, id) : standing(pending, id);
+        Answer answer = reply.answer() == Answer.STORE && !open.findings().isEmpty() && open.topic() == Topic.REPEATS
+                ? Answer.ADD
+                : reply.answer();
         if (open.findings().isEmpty()
-                || !open.answers().contains(reply.answer())
+                || !open.answers().contains(answer)
                 || (!reply.question().isEmpty()
                         && !doubts.ask(pending, open).question().id().equals(reply.question()))) {
             review(pending, id, Map.of());
@@ -185,7 +188,7 @@ final class Admission {
                             pending.put(Links.add(pending.get(id), finding.other(), Answer.STORE, finding.rows())));
             admit(pending, id, Map.of());
         } else {
-            pending.merge(doubts.answered(pending, open, reply.answer()));
+            pending.merge(doubts.answered(pending, open, answer));
         }
     }
 

@@ -123,7 +123,12 @@ final class Doubts {
                 .map(each -> new Doubt.Option(each.getKey(), each.getValue()))
                 .sorted(Comparator.comparing(option -> option.answer() != recommended))
                 .toList();
-        return new Doubt(open.topic(), open.id() + "." + hash, text(open), open.others(), open.isForeign(), options);
+        Doubt doubt =
+                new Doubt(open.topic(), open.id() + "." + hash, text(open), open.others(), open.isForeign(), options);
+        Version version = pending.get(open.id());
+        return rules.hasSeries() || version.status() != Status.WAITING
+                ? doubt
+                : ReleasedChoices.of(doubt, version, open.findings(), rows);
     }
 
     private static Message text(Case open) {

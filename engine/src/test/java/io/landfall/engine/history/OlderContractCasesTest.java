@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.reading.Question;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,5 +62,24 @@ class OlderContractCasesTest {
         data.put("a.csv", "1,1", "2,5");
         assertThat(data.calls).contains("effect").doesNotContain("compare", "find");
         assertThat(data.counting()).containsExactly("1,1", "2,5");
+    }
+
+    @Test
+    void numbersTheAnswersOfAWaitingFileAsRelease11Did(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "id,amount", "reading: ask");
+        data.put("a.csv", "1,1", "2,1");
+        String sameFormat = data.put("b.txt", "2,1", "1,1");
+        String secondFormat = data.put("a.xlsx", "1,1", "2,01");
+        assertThat(data.advice(sameFormat)).isEqualTo(Answer.REFUSE);
+        assertThat(data.doubt(sameFormat).question().choices())
+                .map(Question.Choice::value)
+                .startsWith("replace", "add", "refuse");
+        assertThat(data.doubt(secondFormat).question().choices())
+                .map(Question.Choice::value)
+                .startsWith("refuse", "store");
+        assertThat(data.doubt(secondFormat).question().kind()).isEqualTo(Question.Kind.SAME_ROWS);
+
+        data.answer(secondFormat, Answer.STORE);
+        assertThat(data.counting()).hasSize(4);
     }
 }

@@ -138,7 +138,7 @@ final class SmallDataset {
     }
 
     Doubt.Answer advice(String id) {
-        return doubt(id).options().get(0).answer();
+        return doubt(id).recommended();
     }
 
     FileStatus status(String id) {

@@ -39,7 +39,7 @@ final class QuestionText {
             Question.Choice choice = question.choices().get(place);
             String number = (place + 1) + ". ";
             text.line().bold(number).note(choice.label());
-            if (asked.isDoubt() && place == 0) {
+            if (asked.isDoubt() && asked.isRecommended(place)) {
                 text.text(" · ").bold(texts.get("version.recommended"));
             }
             text.line();

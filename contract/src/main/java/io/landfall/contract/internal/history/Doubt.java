@@ -13,10 +13,16 @@ import java.util.stream.Stream;
  * @param scope the version's id, a dot, and a hash of the effects, so that an answer to outdated effects is recognised
  * @param others the ids of the versions that it is about
  * @param foreign whether it concerns rows that are not its sender's. Then only the owner may see or answer it.
- * @param options the recommended one first
+ * @param options in the order in which they are offered
  */
 public record Doubt(
-        Topic topic, String scope, Message text, List<String> others, boolean foreign, List<Option> options) {
+        Topic topic,
+        String scope,
+        Message text,
+        List<String> others,
+        boolean foreign,
+        List<Option> options,
+        Answer recommended) {
     /** Begins what stands for the question in an answer that holds from now on. */
     public static final String LASTING = "doubt:";
 
@@ -24,6 +30,18 @@ public record Doubt(
     public Doubt {
         others = List.copyOf(others);
         options = List.copyOf(options);
+    }
+
+    /** The first option is recommended. */
+    public Doubt(Topic topic, String scope, Message text, List<String> others, boolean foreign, List<Option> options) {
+        this(
+                topic,
+                scope,
+                text,
+                others,
+                foreign,
+                options,
+                options.isEmpty() ? Answer.REFUSE : options.get(0).answer());
     }
 
     /** What is in doubt. An answer that holds from now on holds for one topic. */
@@ -80,10 +98,24 @@ public record Doubt(
     /** An answer, and what it does. */
     public record Option(Answer answer, Effect effect) {}
 
+    /** Whether an answer can hold from now on. */
+    public boolean canLast(Answer answer) {
+        return !foreign && answer != Answer.REFUSE && kind() == Question.Kind.REPLACES;
+    }
+
+    private Question.Kind kind() {
+        if (topic == Topic.FOREIGN) {
+            return Question.Kind.FOREIGN_ROWS;
+        }
+        boolean isSecondFormat =
+                topic == Topic.REPEATS && options.stream().anyMatch(option -> option.answer() == Answer.STORE);
+        return isSecondFormat ? Question.Kind.SAME_ROWS : Question.Kind.REPLACES;
+    }
+
     /** The form that ledger entries, events and commands have. Its kinds are those that 1.1 knows. */
     public Question question() {
         return new Question(
-                topic == Topic.FOREIGN ? Question.Kind.FOREIGN_ROWS : Question.Kind.REPLACES,
+                kind(),
                 "",
                 scope,
                 text,
@@ -98,7 +130,7 @@ public record Doubt(
 
     /** The id of the version that a question is about; empty if the question is no doubt. */
     public static Optional<String> versionOf(String question) {
-        return question.matches("(replaces|foreign-rows)@[0-9a-f]{16}-g\\d+\\.[0-9a-f]+")
+        return question.matches("(replaces|same-rows|foreign-rows)@[0-9a-f]{16}-g\\d+\\.[0-9a-f]+")
                 ? Optional.of(question.substring(question.indexOf('@') + 1, question.indexOf('.')))
                 : Optional.empty();
     }

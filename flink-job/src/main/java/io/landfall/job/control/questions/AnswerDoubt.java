@@ -136,7 +136,7 @@ final class AnswerDoubt {
                     .with("choice", Order.shortened(choice))
                     .with("choices", offered));
         }
-        if (order.isOn(Argument.LASTING) && (doubt.foreign() || choice.equals(Question.REFUSE))) {
+        if (order.isOn(Argument.LASTING) && !doubt.canLast(Doubt.Answer.of(choice).orElseThrow())) {
             throw new RefusedException(Message.of("answer.cannot-last"));
         }
         return version;
