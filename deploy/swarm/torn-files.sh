@@ -72,34 +72,52 @@ remove_torn_files() { # remove_torn_files DATANODE
     say "every file of the copy is whole"
     return 0
   fi
+  # Before the files go, so that a second run finds the same.
+  mark_torn_histories "$list"
+  forget_torn_data "$list"
   hdfs fsck / -delete >/dev/null 2>&1 || true
   say "$(wc -l <"$list") files had no block left and were removed; $list names them"
-  forget_torn_data "$list"
-  archive_torn_histories "$list"
 }
 
-# A history that lacks a change or names a lost unit can't be followed. The job makes a new one from the ledger.
-archive_torn_histories() { # archive_torn_histories LIST
-  local dataset datasets archive
-  archive="/landfall/archive/$(basename "$1" .txt)"
-  mapfile -t datasets < <(sed -nE 's#^/landfall/(raw|curated|quarantine|ledger)/([^/]+)/(many/|[0-9-]+/)?u?[0-9a-f]{16}.*#\2#p
-    s#^/landfall/history/([^/]+)/changes/[0-9]+/[0-9]+\.json$#\1#p' "$1" | sort -u)
+# "DATASET UNIT" for each unit that lost its raw copy or a part.
+torn_units() { # torn_units LIST
+  sed -nE 's#^/landfall/(raw|curated|quarantine|tables)/([^/]+)/[0-9-]+/([0-9a-f]{16}-g[0-9]+|u[0-9a-f]{16}).*#\2 \3#p' "$1" | sort -u
+}
+
+# The job goes on with each history. It finds what is lost in its folder "lost": the numbers of changes, and the ids of units.
+mark_torn_histories() { # mark_torn_histories LIST
+  local lost dataset datasets history name names marks staged
+  lost=$(
+    torn_units "$1"
+    sed -nE 's#^/landfall/ledger/([^/]+)/(many/)?([0-9a-f]{16}-g[0-9]+|u[0-9a-f]{16})\.jsonl$#\1 \3#p
+      s#^/landfall/history/([^/]+)/staged/[0-9]+-[0-9a-f]+-([0-9a-f]{16}-g[0-9]+|u[0-9a-f]{16})\.jsonl$#\1 \2#p
+      s#^/landfall/history/([^/]+)/changes/[0-9]+/([0-9]+)\.json$#\1 \2#p' "$1"
+  )
+  mapfile -t datasets < <(sed -n 's/ .*//p' <<<"$lost" | sort -u)
   for dataset in "${datasets[@]}"; do
-    hdfs dfs -test -d "/landfall/history/$dataset" 2>/dev/null || continue
-    { hdfs dfs -mkdir -p "$archive" && hdfs dfs -mv "/landfall/history/$dataset" "$archive"; } >/dev/null 2>&1 ||
-      fail "HDFS can't move the history of $dataset to $archive"
-    say "the history of $dataset begins anew, and the old one is in $archive; check its totals, and answer its amber files again"
+    history="/landfall/history/$dataset"
+    hdfs dfs -test -d "$history" 2>/dev/null || continue
+    marks=() staged=()
+    mapfile -t names < <(sed -n "s/^$dataset //p" <<<"$lost" | sort -u)
+    for name in "${names[@]}"; do
+      marks+=("$history/lost/$name")
+      [[ $name != *[!0-9]* ]] || staged+=("$history/staged/*-$name.jsonl")
+    done
+    { hdfs dfs -mkdir -p "$history/lost" && hdfs dfs -touchz "${marks[@]}" &&
+      { [ "${#staged[@]}" -eq 0 ] || hdfs dfs -rm -f -skipTrash "${staged[@]}"; }; } >/dev/null 2>&1 ||
+      fail "HDFS can't note in $history what is lost; no file was removed. Run take-over.sh again"
+    say "$dataset has lost $((${#marks[@]} - ${#staged[@]})) changes and ${#staged[@]} units of files; its history lists them when the job runs"
   done
 }
 
 # What lost its raw copy or a part must not count as stored: without its ledger entry it is taken from the inbox again.
 forget_torn_data() { # forget_torn_data LIST
   local entries
-  mapfile -t entries < <(sed -nE 's#^/landfall/(raw|curated|quarantine)/([^/]+)/[0-9-]+/([0-9a-f]{16}-g[0-9]+|u[0-9a-f]{16}).*#\2 \3#p' "$1" |
-    sort -u | sed -E 's#^(.*) (u.*)#/landfall/ledger/\1/many/\2.jsonl#; s#^([^/].*) (.*)#/landfall/ledger/\1/\2.jsonl#')
+  mapfile -t entries < <(torn_units "$1" |
+    sed -E 's#^(.*) (u.*)#/landfall/ledger/\1/many/\2.jsonl#; s#^([^/].*) (.*)#/landfall/ledger/\1/\2.jsonl#')
   [ "${#entries[@]}" -gt 0 ] || return 0
   hdfs dfs -rm -f -skipTrash "${entries[@]}" >/dev/null 2>&1 || fail "HDFS can't remove the ledger's entries ${entries[*]}"
-  say "of these, ${#entries[@]} units of files had been stored, and are taken from the inbox again; those that are no longer" \
+  say "${#entries[@]} units of files have lost a block, and are taken from the inbox again; those that are no longer" \
     "there must be put there again"
 }
 

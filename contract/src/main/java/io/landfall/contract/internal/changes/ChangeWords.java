@@ -76,6 +76,7 @@ final class ChangeWords {
             case EXPIRY -> Message.of("history.expiry");
             case ERASURE -> Message.of("history.erasure");
             case ADOPTION -> Message.of("history.adoption");
+            case RECOVERY -> Message.of("history.recovery");
             case FOLDER -> Message.of("history.folder");
             case REVIEW -> Message.of("history.review");
         };

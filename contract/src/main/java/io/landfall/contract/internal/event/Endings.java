@@ -9,6 +9,10 @@ public final class Endings {
     /** The reason of a file that was left out, or whose arrival was undone. */
     public static final Message KEPT = Message.of("commit.ended");
 
+    /** The same while a service of release 1.1 may run. That deletes the reports of a file for every reason but a replacement. */
+    public static final Message KEPT_DURING_UPGRADE =
+            Message.of("replace.replaced").with("file", "–");
+
     private Endings() {}
 
     /** Whether a person withdrew the file, so that no report of it may stay. */

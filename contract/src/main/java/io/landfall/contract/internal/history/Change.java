@@ -57,6 +57,8 @@ public record Change(
         ERASURE,
         /** Entries that an earlier release wrote. */
         ADOPTION,
+        /** HDFS has lost changes or rows, and the history goes on from what is left. */
+        RECOVERY,
         /** Files left the folder or returned. */
         FOLDER,
         /** Doubts were compared again after another change. */
@@ -76,7 +78,7 @@ public record Change(
             case ARRIVAL, ANSWER, CORRECTION, REPROCESSING, WITHDRAWAL, RESTORATION, UNDO, REVIEW ->
                 !versions.isEmpty();
             case CONTRACT -> true;
-            case EXPIRY, ERASURE, ADOPTION, FOLDER -> false;
+            case EXPIRY, ERASURE, ADOPTION, RECOVERY, FOLDER -> false;
         };
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.history;
 
+import io.landfall.contract.layout.FileRef;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -152,6 +153,13 @@ public final class DatasetState {
 
     public Optional<Place> place(String path) {
         return Optional.ofNullable(places.get(path));
+    }
+
+    /** Whether the path of a generation has come that far. */
+    public boolean hasSeen(FileRef file) {
+        return place(file.fileId())
+                .filter(place -> place.file().generation() >= file.generation())
+                .isPresent();
     }
 
     public Collection<Place> places() {

@@ -103,6 +103,8 @@ public final class History {
         return units.isEmpty()
                         || files.read(Layout.ledger(new UnitRef(dataset, units.get(0))))
                                 .isPresent()
+                        // Writers complete a change before the next, so its ledger file was lost afterwards.
+                        || files.read(HistoryLayout.change(dataset, number + 1)).isPresent()
                 ? change
                 : Optional.empty();
     }

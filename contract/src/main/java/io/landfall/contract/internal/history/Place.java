@@ -23,6 +23,11 @@ public record Place(FileRef file, String unit, Outcome outcome, String version, 
         CORRECTION,
         WITHDRAWN;
 
+        /** Whether it failed, or asks how to read it. */
+        public boolean isUnread() {
+            return this == ASKS || this == FAILED;
+        }
+
         public static Outcome of(LedgerEntry entry) {
             return switch (entry.status()) {
                 case SEALED, DUPLICATE -> READ;

@@ -66,7 +66,7 @@ final class AnswerDoubt {
         return isDoubt && commits.isInForce();
     }
 
-    /** Release 1.1 knows no lasting answers about other files, no single rows that end, and one version of a path. */
+    /** Release 1.1 knows no answers for files that count, no lasting ones about other files, no single rows that end, and one version of a path. */
     private boolean isBeyondLedger(Order order) throws IOException {
         String choice = order.required(Argument.CHOICE);
         boolean isAboutOwnPath = commits.read(
@@ -80,7 +80,16 @@ final class AnswerDoubt {
                                         .map(Version::id)
                                         .anyMatch(doubt.others()::contains)))
                         .isPresent());
-        return order.isOn(Argument.LASTING)
+        boolean isAmber = commits.read(
+                order.required(Argument.DATASET),
+                state -> order.find(Argument.QUESTION)
+                        .flatMap(Doubt::versionOf)
+                        .flatMap(state::version)
+                        .filter(version -> version.status() == Decision.Status.ACCEPTED
+                                && version.decision().doubt().isPresent())
+                        .isPresent());
+        return isAmber
+                || order.isOn(Argument.LASTING)
                 || choice.equals(Doubt.Answer.UPDATE.word())
                 || (isAboutOwnPath && choice.equals(Doubt.Answer.ADD.word()));
     }
@@ -136,7 +145,8 @@ final class AnswerDoubt {
                     .with("choice", Order.shortened(choice))
                     .with("choices", offered));
         }
-        if (order.isOn(Argument.LASTING) && !doubt.canLast(Doubt.Answer.of(choice).orElseThrow())) {
+        if (order.isOn(Argument.LASTING)
+                && !doubt.canLast(Doubt.Answer.of(choice).orElseThrow())) {
             throw new RefusedException(Message.of("answer.cannot-last"));
         }
         return version;

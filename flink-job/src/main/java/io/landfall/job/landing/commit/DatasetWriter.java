@@ -2,6 +2,7 @@ package io.landfall.job.landing.commit;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.store.ContractSet;
@@ -64,9 +65,12 @@ final class DatasetWriter {
     DatasetState refresh() throws IOException {
         log().refresh();
         while (mayHaveUnadopted) {
+            if (!new Recovery(hdfs, dataset, this).run()) {
+                continue;
+            }
             Unadopted found = Unadopted.find(hdfs, dataset, log());
             found.entries().forEach(entry -> pinned(entry.contractSha256()));
-            if (found.entries().isEmpty() || adopt(found, Map.of())) {
+            if (found.isEmpty() || adopt(found, Map.of())) {
                 log().sealedOtherwise().clear();
                 log().removeUnused();
                 mayHaveUnadopted = false;
@@ -77,10 +81,20 @@ final class DatasetWriter {
 
     /** Commits entries with the meaning that earlier releases gave them; see {@link ChangeLog#append}. */
     boolean adopt(Unadopted entries, Map<String, List<LedgerEntry>> units) throws IOException {
+        return amend(under -> entries.foldInto(log().state(), under, List.copyOf(units.keySet())), units);
+    }
+
+    /** Makes the change of an {@link Amendment}. */
+    interface Amending {
+        Change under(Comparing comparing) throws IOException;
+    }
+
+    /** Commits a change that alters the state while it is made. */
+    boolean amend(Amending amending, Map<String, List<LedgerEntry>> units) throws IOException {
         Comparing under = comparing();
         boolean isCommitted = false;
         try {
-            isCommitted = log().append(entries.foldInto(log().state(), under, List.copyOf(units.keySet())), units);
+            isCommitted = log().append(amending.under(under).withUnits(List.copyOf(units.keySet())), units);
             return isCommitted;
         } finally {
             if (!isCommitted) { // the state has entries that no change has
@@ -109,6 +123,11 @@ final class DatasetWriter {
             }
         }
         throw new FileNotFoundException("a readable contract of " + dataset);
+    }
+
+    /** What {@link #comparing} found last. */
+    Comparing lastComparing() throws IOException {
+        return comparing == null ? comparing() : comparing;
     }
 
     /** Who applied the contract that {@link #comparing} found. */

@@ -2,11 +2,13 @@ package io.landfall.job.landing.commit;
 
 import io.landfall.contract.answer.Choices;
 import io.landfall.contract.answer.Replacing;
+import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
+import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.Successor;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
@@ -35,6 +37,17 @@ final class Entries {
         }
     }
 
+    /** Whether it brought the rows of a version, which counted or waited. */
+    static boolean hasRows(LedgerEntry entry) {
+        return entry.status() == LedgerEntry.Status.SEALED
+                ? entry.rows().stored() == 0 || !entry.parts(Part.Kind.CURATED).isEmpty()
+                : asksDoubt(entry) && !entry.parts(Part.Kind.CURATED).isEmpty();
+    }
+
+    static boolean asksDoubt(LedgerEntry entry) {
+        return entry.question().map(Question::id).flatMap(Doubt::versionOf).isPresent();
+    }
+
     /** A copy without its verdict. */
     static LedgerEntry.Builder copy(LedgerEntry entry) {
         LedgerEntry.Builder copy = withoutRows(entry, new UnitRef(entry.file().dataset(), entry.unit()), entry.file())
@@ -61,6 +74,15 @@ final class Entries {
                 .answers(entry.answers())
                 .sender(entry.sender())
                 .time(LedgerEntry.ARRIVED, entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified()));
+    }
+
+    /** A failed entry as a later generation. It names the same parts, since its rejected rows can be corrected. */
+    static LedgerEntry.Builder failedAgain(LedgerEntry entry, FileRef file) {
+        return withoutRows(entry, UnitRef.of(file), file)
+                .ranges(entry.ranges())
+                .firstRejects(entry.firstRejects())
+                .codedNotes(entry.codedNotes())
+                .failed(entry.failure().orElseThrow());
     }
 
     static Failure asking(Question question) {

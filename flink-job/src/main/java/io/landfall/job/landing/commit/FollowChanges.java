@@ -5,6 +5,7 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
@@ -41,6 +42,7 @@ final class FollowChanges {
 
     private final Hdfs hdfs;
     private final String dataset;
+    private final DatasetWriter writer;
     private final UnsettledPaths unsettled;
     private final Reservations reservations;
     private final Set<String> taken = new TreeSet<>();
@@ -48,7 +50,8 @@ final class FollowChanges {
     /** A change with the entries of its units, by their ids. */
     record Plan(Change change, Map<String, List<LedgerEntry>> units) {}
 
-    FollowChanges(Hdfs hdfs, String dataset) {
+    FollowChanges(Hdfs hdfs, String dataset, DatasetWriter writer) {
+        this.writer = writer;
         this.hdfs = hdfs;
         this.dataset = dataset;
         this.unsettled = new UnsettledPaths(hdfs, dataset);
@@ -63,15 +66,38 @@ final class FollowChanges {
     /** Adds to a change the entries that end other files. */
     Plan plan(DatasetState state, Change change, List<LedgerEntry> own) throws IOException {
         if (change.before().isEmpty()
+                && change.rows().isEmpty()
+                && change.cause().kind() != Change.Kind.CONTRACT
                 && own.stream().allMatch(entry -> entry.file().generation() == 1)) {
             return combine(change, own, List.of(), List.of());
         }
         StateAfter after = new StateAfter(state, change);
-        return plan(after, change, own, concerned(after, change, own));
+        Set<String> paths = concerned(after, change, own);
+        paths.addAll(displacedOrRevived(state, after, change));
+        return plan(state, change, own, paths);
+    }
+
+    /** Whether a displaced version stays in the ledger depends on the contract. */
+    private static Set<String> displacedOrRevived(DatasetState state, StateAfter after, Change change) {
+        Stream<String> ids = change.rows().stream()
+                .map(Change.Rows::version)
+                .filter(id -> after.isDisplaced(id) != state.ended(id).equals(RowSet.ALL));
+        if (change.cause().kind() == Change.Kind.CONTRACT) {
+            ids = Stream.concat(ids, state.versions().stream().map(Version::id).filter(after::isDisplaced));
+        }
+        return ids.flatMap(id -> after.version(id).stream())
+                .filter(version -> version.status() == Decision.Status.ACCEPTED
+                        && !version.name().startsWith(FileRef.TOPIC))
+                .flatMap(version ->
+                        Stream.of(version.path(), version.stored().file().fileId()))
+                .collect(Collectors.toSet());
     }
 
     /** A change with nothing but entries that are still missing. */
     Optional<Plan> rest(DatasetState state) throws IOException {
+        if (taken.isEmpty()) {
+            return Optional.empty();
+        }
         Change empty = new Change(
                 state.number() + 1,
                 Committed.cause(Change.Kind.REVIEW, Instant.now()),
@@ -82,7 +108,7 @@ final class FollowChanges {
                 List.of(),
                 List.of(),
                 Effect.NONE);
-        return Optional.of(plan(new StateAfter(state, empty), empty, List.of(), Set.copyOf(taken)))
+        return Optional.of(plan(state, empty, List.of(), Set.copyOf(taken)))
                 .filter(plan -> !plan.units().isEmpty());
     }
 
@@ -123,8 +149,13 @@ final class FollowChanges {
         return paths;
     }
 
-    private Plan plan(StateAfter after, Change change, List<LedgerEntry> own, Set<String> paths) throws IOException {
-        LedgerGaps gaps = new LedgerGaps(hdfs, dataset, after, own);
+    private LedgerGaps gaps(StateAfter after, List<LedgerEntry> own) throws IOException {
+        return new LedgerGaps(hdfs, writer.lastComparing().contract(), after, own);
+    }
+
+    private Plan plan(DatasetState state, Change change, List<LedgerEntry> own, Set<String> paths) throws IOException {
+        StateAfter after = new StateAfter(state, change);
+        LedgerGaps gaps = gaps(after, own);
         List<LedgerEntry> further = new ArrayList<>();
         List<Place> places = new ArrayList<>();
         for (String path : paths) {
@@ -154,7 +185,43 @@ final class FollowChanges {
                                 place.gone())));
             }
         }
+        List<LedgerEntry> following = new ArrayList<>(further);
+        following.addAll(change.cause().kind() == Change.Kind.REVIEW ? own : List.of());
+        for (LedgerEntry entry : following) {
+            for (LedgerEntry failed :
+                    hiddenBy(entry, state, after, change).stream().toList()) {
+                Place place = after.place(failed.file().fileId()).orElseThrow();
+                further.add(failed);
+                places.add(new Place(
+                        failed.file(), failed.unit(), Place.Outcome.of(failed), place.version(), place.gone()));
+            }
+        }
         return combine(change, own, further, places);
+    }
+
+    /** Failures and questions are found in the newest entry of a path, so one that a follow-up generation would hide is stated again. */
+    private Optional<LedgerEntry> hiddenBy(LedgerEntry following, DatasetState state, StateAfter after, Change change)
+            throws IOException {
+        String path = following.file().fileId();
+        Optional<Place> unread = state.place(path)
+                .filter(place -> place.outcome().isUnread()
+                        && place.file().generation() < following.file().generation());
+        Optional<LedgerEntry> failed = unread.isEmpty() || following.failure().isPresent()
+                ? Optional.empty()
+                : new FileHistory(hdfs)
+                        .entry(unread.get().file())
+                        .filter(entry -> entry.failure().isPresent());
+        if (failed.isEmpty()) {
+            return Optional.empty();
+        }
+        taken.add(path);
+        unsettled.mark(path, change.number());
+        FileHistory.OfFile known = gaps(after, List.of(following)).generations(path);
+        Optional<FileRef> next =
+                known.open().isEmpty() ? reservations.reserve(known, Optional.empty()) : reservations.find(known);
+        return next.map(file -> Entries.failedAgain(failed.get(), file)
+                .time(LedgerEntry.SEALED, change.cause().at())
+                .build());
     }
 
     private boolean isSettled(LedgerGaps gaps, String path) throws IOException {
@@ -237,7 +304,10 @@ final class FollowChanges {
 
     /** Claims a generation for each version that needs a sealed entry, and removes the marks of paths that need nothing. */
     List<Claim> claims(DatasetState state) throws IOException {
-        LedgerGaps gaps = new LedgerGaps(hdfs, dataset, new StateAfter(state, Committed.NOTHING.change()), List.of());
+        if (taken.isEmpty()) {
+            return List.of();
+        }
+        LedgerGaps gaps = gaps(new StateAfter(state, Committed.NOTHING.change()), List.of());
         List<Claim> claims = new ArrayList<>();
         Set<String> settled = new HashSet<>();
         for (String path : taken) {

@@ -39,7 +39,7 @@ public record KnownFile(Place place, FileStatus status, List<Version> versions, 
 
     /** Whether its newest generation failed or asks how to read it. A further generation would hide that. */
     public boolean isUnread() {
-        return place.outcome() == Place.Outcome.ASKS || place.outcome() == Place.Outcome.FAILED;
+        return place.outcome().isUnread();
     }
 
     /** The versions that count, or would if no others displaced their rows. */

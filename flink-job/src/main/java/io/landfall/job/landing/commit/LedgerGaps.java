@@ -1,15 +1,16 @@
 package io.landfall.job.landing.commit;
 
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.event.Endings;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.hdfs.Hdfs;
@@ -25,19 +26,23 @@ import java.util.stream.Stream;
 
 /**
  * Finds where the ledger differs from a state. For the ledger, a path counts by its newest entry that is sealed or withdrawn; it
- * can name neither single rows nor a second version of a path.
+ * can name neither single rows nor a second version of a path, so it names the one that was modified last.
  */
 final class LedgerGaps {
+    private static final Comparator<Version> BY_AGE = Comparator.comparing(Version::modified)
+            .thenComparing(version -> version.id().length())
+            .thenComparing(Version::id);
+
     private final Hdfs hdfs;
-    private final String dataset;
+    private final DatasetContract contract;
     private final StateAfter state;
     private final Map<String, LedgerEntry> own = new HashMap<>();
     private final Map<String, FileHistory.OfFile> known = new HashMap<>();
 
     /** Takes the entries that are about to be written as written. */
-    LedgerGaps(Hdfs hdfs, String dataset, StateAfter state, List<LedgerEntry> entries) {
+    LedgerGaps(Hdfs hdfs, DatasetContract contract, StateAfter state, List<LedgerEntry> entries) {
         this.hdfs = hdfs;
-        this.dataset = dataset;
+        this.contract = contract;
         this.state = state;
         entries.forEach(entry -> own.put(entry.file().fileId(), entry));
     }
@@ -45,7 +50,7 @@ final class LedgerGaps {
     FileHistory.OfFile generations(String path) throws IOException {
         FileHistory.OfFile found = known.get(path);
         if (found == null) {
-            found = new FileHistory(hdfs).of(dataset, path);
+            found = new FileHistory(hdfs).of(contract.dataset(), path);
             LedgerEntry entry = own.get(path);
             if (entry != null) {
                 int number = entry.file().generation();
@@ -61,14 +66,25 @@ final class LedgerGaps {
         return found;
     }
 
-    /** An accepted version of a path that needs a sealed entry, and can get one. */
+    /** The version of a path that needs a sealed entry, and can get one. */
     Optional<Version> unsealed(String path) throws IOException {
-        for (Version version : state.at(path)) {
-            if (StateAfter.isAccepted(version) && needsEntry(version)) {
-                return Optional.of(version);
-            }
-        }
-        return Optional.empty();
+        Optional<Version> latest = latest(path);
+        return latest.isPresent() && needsEntry(latest.get()) ? latest : Optional.empty();
+    }
+
+    private Optional<Version> latest(String path) {
+        return state.at(path).stream().filter(this::counts).max(BY_AGE);
+    }
+
+    /**
+     * Readers of the ledger apply {@code sameKey} themselves. The ranges of a topic displace single rows of each other all the time,
+     * which the ledger can't follow anyway.
+     */
+    private boolean counts(Version version) {
+        return StateAfter.isAccepted(version)
+                && (!state.isDisplaced(version.id())
+                        || contract.arrival().publish().sameKey().isPresent()
+                        || version.name().startsWith(FileRef.TOPIC));
     }
 
     private boolean needsEntry(Version version) throws IOException {
@@ -81,33 +97,34 @@ final class LedgerGaps {
             return false;
         }
         boolean isStated = home.newestSealed().equals(entry)
-                ? version.decision().doubt().isPresent()
-                        || entry.get().codedNotes().stream().noneMatch(Entries::isDoubt)
-                : entry.get().status() == Status.SEALED
-                        && generations(version.path())
-                                .newestSealed()
-                                .filter(this::counts)
-                                .isPresent();
+                && (version.decision().doubt().isPresent()
+                        || entry.get().codedNotes().stream().noneMatch(Entries::isDoubt));
         return !isStated && canBeRead(version, entry.get());
     }
 
-    /** A new generation must neither hide a question about reading, nor repeat an attempt that has failed. */
+    /** A new generation must not repeat an attempt that has failed. */
     private boolean canBeRead(Version version, LedgerEntry entry) throws IOException {
-        Place.Outcome outcome = state.place(version.path()).map(Place::outcome).orElse(Place.Outcome.READ);
-        boolean hasFailed = outcome == Place.Outcome.FAILED
+        boolean hasFailed = state.place(version.path())
+                        .filter(place -> place.outcome().isUnread())
+                        .isPresent()
                 && generations(version.path())
                         .newest()
-                        .filter(newest -> newest.bytes() == entry.bytes()
-                                || newest.sha256().isEmpty())
+                        .filter(newest -> isAttemptAt(entry, newest))
                         .isPresent();
-        return outcome != Place.Outcome.ASKS
-                && !hasFailed
+        return !hasFailed
                 && entry.raw().isPresent()
                 && hdfs.exists(entry.raw().get().path());
     }
 
+    private static boolean isAttemptAt(LedgerEntry entry, LedgerEntry failed) {
+        return failed.contractSha256().equals(entry.contractSha256())
+                && (failed.sha256().isEmpty()
+                        ? failed.bytes() == entry.bytes() && failed.modified().equals(entry.modified())
+                        : failed.sha256().equals(entry.sha256()));
+    }
+
     private boolean counts(LedgerEntry entry) {
-        return state.storedIn(entry).filter(StateAfter::isAccepted).isPresent();
+        return state.storedIn(entry).filter(this::counts).isPresent();
     }
 
     /** The sealed entry of a path whose rows no longer count. Expiry needs no entry. */
@@ -123,7 +140,7 @@ final class LedgerGaps {
     /** Whether a path is to end together with the sealed entry of its successor, so that the ledger never has both or neither. */
     boolean awaitsSuccessor(String path) throws IOException {
         Optional<Version> successor = ended(path).flatMap(state::of).flatMap(state::inPlaceOf);
-        return successor.isPresent() && needsEntry(successor.get());
+        return successor.isPresent() && unsealed(successor.get().path()).equals(successor);
     }
 
     /** Makes the entry without rows that a path lacks, given its generation. */
@@ -131,7 +148,8 @@ final class LedgerGaps {
         Optional<LedgerEntry> newest = generations(path).newest();
         Optional<LedgerEntry> ended = ended(path);
         if (ended.isPresent()) {
-            return Optional.of(file -> end(file, ended.get(), newest.orElseThrow()));
+            Message reason = reason(ended.get());
+            return Optional.of(file -> end(file, ended.get(), newest.orElseThrow(), reason));
         }
         Optional<String> asked = newest.flatMap(LedgerEntry::question).map(Question::id);
         if (asked.isPresent()) {
@@ -155,7 +173,16 @@ final class LedgerGaps {
                         .failed(Entries.asking(doubt.get().question())));
     }
 
-    private LedgerEntry.Builder end(FileRef file, LedgerEntry ended, LedgerEntry newest) {
+    private Message reason(LedgerEntry ended) throws IOException {
+        if (state.of(ended)
+                .filter(version -> version.status() == Decision.Status.WITHDRAWN)
+                .isPresent()) {
+            return Message.of("commit.withdrawn");
+        }
+        return History.isInForce(hdfs) ? Endings.KEPT : Endings.KEPT_DURING_UPGRADE;
+    }
+
+    private LedgerEntry.Builder end(FileRef file, LedgerEntry ended, LedgerEntry newest, Message reason) {
         LedgerEntry.Builder entry = Entries.withoutRows(newest, UnitRef.of(file), file)
                 .sender(ended.sender())
                 .content(Optional.empty(), ended.sha256())
@@ -163,13 +190,9 @@ final class LedgerGaps {
                 .layout(Optional.empty())
                 .answers(Map.of())
                 .supersedes(Optional.of(ended.file().generation()));
-        Message reason = state.of(ended)
-                        .filter(version -> version.status() == Decision.Status.WITHDRAWN)
-                        .isPresent()
-                ? Message.of("commit.withdrawn")
-                : Endings.KEPT;
         return state.of(ended)
                 .flatMap(state::inPlaceOf)
+                .filter(this::counts)
                 .filter(next -> !next.stored().file().fileId().equals(file.fileId()))
                 .map(next -> entry.replacedBy(Entries.successor(next)))
                 .orElseGet(() -> entry.withdrawn().codedNotes(List.of(reason)));

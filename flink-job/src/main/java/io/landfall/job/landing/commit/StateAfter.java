@@ -4,6 +4,7 @@ import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.ledger.LedgerEntry;
 import java.util.ArrayList;
@@ -22,8 +23,13 @@ final class StateAfter {
     private final Map<String, Version> byGeneration = new HashMap<>();
     private final Map<String, List<Version>> byPath = new HashMap<>();
     private final Map<String, Place> places = new HashMap<>();
+    private final Map<String, RowSet> ended = new HashMap<>();
 
     StateAfter(DatasetState state, Change change) {
+        change.rows()
+                .forEach(rows -> ended.put(
+                        rows.version(),
+                        state.ended(rows.version()).plus(rows.ended()).minus(rows.revived())));
         this.state = state;
         for (Version version : change.versions()) {
             versions.put(version.id(), version);
@@ -35,6 +41,11 @@ final class StateAfter {
 
     Optional<Version> version(String id) {
         return Optional.ofNullable(versions.get(id)).or(() -> state.version(id));
+    }
+
+    /** Whether other versions displace all its rows. */
+    boolean isDisplaced(String id) {
+        return ended.getOrDefault(id, state.ended(id)).equals(RowSet.ALL);
     }
 
     Optional<Place> place(String path) {

@@ -49,7 +49,7 @@ final class Transaction {
         this.hdfs = hdfs;
         this.dataset = dataset;
         this.writer = writer;
-        this.ledger = new FollowChanges(hdfs, dataset);
+        this.ledger = new FollowChanges(hdfs, dataset, writer);
     }
 
     DatasetState state() throws IOException {
@@ -152,7 +152,8 @@ final class Transaction {
                 }
             }
             if (hdfs.exists(MigratedUnits.marker(unit))) {
-                writer.adopt(new Unadopted(closed.entries(), Instant.EPOCH), Map.of(unit.id(), closed.entries()));
+                writer.adopt(
+                        new Unadopted(closed.entries(), List.of(), Instant.EPOCH), Map.of(unit.id(), closed.entries()));
                 continue;
             }
             UnitSteps.Decided decided = new UnitSteps(hdfs, under, writer.log().state()).decide(closed);

@@ -4,9 +4,12 @@ import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.internal.answer.LastingDoubts;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.message.Message;
@@ -69,6 +72,35 @@ final class UnitSteps {
             });
         }
         return decided(under.change(state, cause, steps), entries);
+    }
+
+    /** The steps for an entry whose change is lost. What only followed an answer or an undo decides nothing. */
+    List<Step> again(LedgerEntry entry, LastingAnswers answers) throws IOException {
+        FileRef file = entry.file();
+        if (Entries.hasRows(entry)) {
+            Version fresh = version(entry);
+            Optional<Version> held = state.place(file.fileId())
+                    .flatMap(place -> state.version(place.version()))
+                    .filter(version -> version.path().equals(file.fileId())
+                            && version.stored().sha256().equals(entry.sha256())
+                            && version.status() != Decision.Status.ERASED);
+            return held.isPresent() ? List.of(new Step.Reread(held.get().id(), fresh)) : arrive(fresh, answers);
+        }
+        Optional<Version> repeated = entry.duplicateOf().flatMap(key -> repeated(entry, key));
+        if (repeated.isPresent()) {
+            return List.of(new Step.Repeat(
+                    file, entry.unit(), entry.modified(), repeated.get().id()));
+        }
+        if (entry.status() == Status.WITHDRAWN && hdfs.exists(Layout.withdrawn(file))) {
+            return List.of(new Step.Withdraw(file.fileId()), close(entry));
+        }
+        boolean wasRefused = entry.failure()
+                        .filter(why -> why.reason().equals(Entries.refused().reason()))
+                        .isPresent()
+                && state.versionsAt(file.fileId()).stream()
+                        .anyMatch(version -> version.status() == Decision.Status.WAITING);
+        boolean follows = entry.status() == Status.WITHDRAWN || Entries.asksDoubt(entry) || wasRefused;
+        return List.of(follows ? new Step.Close(file, entry.unit(), Place.Outcome.READ) : close(entry));
     }
 
     private Decided decided(Change change, List<LedgerEntry> entries) throws IOException {

@@ -2,10 +2,12 @@ package io.landfall.job.landing.commit;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -13,8 +15,12 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.history.ImpossibleStepException;
+import io.landfall.engine.history.Step;
 import io.landfall.engine.history.rows.RowSummary;
 import io.landfall.engine.history.rows.StoredTables;
+import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.history.FileHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,6 +30,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,7 +38,7 @@ import java.util.stream.Stream;
 /** A dataset on a root of its own, whose files are stored but not yet sealed. */
 final class StoredSales {
     static final String DATASET = "sales";
-    private static final byte[] CONTRACT = """
+    private static final String CONTRACT = """
             apiVersion: v3.1.0
             kind: DataContract
             id: sales
@@ -40,24 +47,34 @@ final class StoredSales {
             customProperties:
               - {property: landfall.reading, value: ask}
               - {property: landfall.senders, value: [{name: North}, {name: South, column: id, startsWith: S}]}
-            schema:
+            %sschema:
               - name: rows
                 properties:
                   - {name: id, logicalType: string, required: true, primaryKey: true}
                   - {name: amount, logicalType: integer}
-            """.getBytes(StandardCharsets.UTF_8);
+            """;
 
     final Hdfs hdfs;
+    private final Map<String, String> texts = new HashMap<>();
+    private Instant modified = Instant.parse("2026-01-01T12:00:00Z");
     private final StoredTables tables;
-    private final DatasetContract contract = ContractReader.read("sales.odcs.yaml", CONTRACT);
+    private final DatasetContract contract;
 
     StoredSales(String root, Path folder) throws IOException {
+        this(root, folder, "");
+    }
+
+    /** With one more property in its contract, such as {@code series, value: additions}. */
+    StoredSales(String root, Path folder, String property) throws IOException {
+        byte[] yaml = CONTRACT.formatted(property.isEmpty() ? "" : "  - {property: landfall." + property + "}\n")
+                .getBytes(StandardCharsets.UTF_8);
+        contract = ContractReader.read("sales.odcs.yaml", yaml);
         hdfs = Hdfs.connect(root + "/" + folder.getFileName());
         tables = new StoredTables(folder);
         CatchUp.beginIfNew(hdfs);
         hdfs.write("raw/copy/original", new byte[0]);
         new ApplyContracts(hdfs, Clock.systemUTC())
-                .apply(List.of(new ContractReader.Document("sales.odcs.yaml", CONTRACT)), "test");
+                .apply(List.of(new ContractReader.Document("sales.odcs.yaml", yaml)), "test");
     }
 
     static FileRef file(String name, int generation) {
@@ -71,6 +88,66 @@ final class StoredSales {
                         Optional.of(RawCopy.single("raw/copy")), entry.build().sha256())
                 .sender(contract.senders().ofPath(name))
                 .time(LedgerEntry.SEALED, Instant.now());
+    }
+
+    /** Stores a text as the next generation of a name, modified later than all before. */
+    LedgerEntry.Builder next(String name, String rows) throws IOException {
+        int generation =
+                new FileHistory(hdfs).of(DATASET, file(name, 1).fileId()).next();
+        LedgerEntry.Builder entry = entry(name, generation, rows);
+        texts.put(entry.build().sha256(), rows);
+        modified = modified.plusSeconds(86_400);
+        return entry.version(rows.length(), modified)
+                .supersedes(new FileHistory(hdfs).sealedBefore(file(name, generation)));
+    }
+
+    /** Seals an entry, and lets the ledger follow. */
+    Change seal(Commits process, LedgerEntry.Builder entry) throws IOException {
+        return follow(process, process.seal(closed(List.of(entry.build()))));
+    }
+
+    /** Processes the claims of a change, and those that follow from them. */
+    Change follow(Commits process, Committed committed) throws IOException {
+        for (Claim claim : committed.claims()) {
+            FileRef file = claim.files().get(0).file();
+            FileHistory history = new FileHistory(hdfs);
+            LedgerEntry source = history.source(claim).orElseThrow();
+            if (history.entry(file).isEmpty()) {
+                seal(
+                        process,
+                        entry(file.name(), file.generation(), text(source.sha256()))
+                                .version(source.bytes(), source.modified())
+                                .supersedes(history.sealedBefore(file)));
+            }
+        }
+        return committed.change();
+    }
+
+    /** Commits a step as a person's command. */
+    Change command(Commits process, Step step) throws IOException, ImpossibleStepException {
+        return follow(
+                process, process.commit(DATASET, Committed.cause(Change.Kind.ANSWER, Instant.now()), List.of(step)));
+    }
+
+    /** Withdraws a name as the command does. */
+    Change withdraw(Commits process, String name) throws IOException, ImpossibleStepException {
+        FileHistory.OfFile known =
+                new FileHistory(hdfs).of(DATASET, file(name, 1).fileId());
+        FileRef file = file(name, known.next());
+        hdfs.write(Layout.withdrawn(file), new byte[0]);
+        return follow(
+                process,
+                process.commit(
+                        DATASET,
+                        Committed.cause(Change.Kind.WITHDRAWAL, Instant.now()),
+                        List.of(new Step.Withdraw(file.fileId())),
+                        Entries.withoutRows(known.newest().orElseThrow(), UnitRef.of(file), file)
+                                .withdrawn()));
+    }
+
+    /** The rows with a hash. */
+    String text(String sha256) {
+        return Objects.requireNonNull(texts.get(sha256));
     }
 
     ClosedUnit unit(String name, int generation, String rows) throws IOException {
