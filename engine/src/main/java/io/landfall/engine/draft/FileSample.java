@@ -47,7 +47,13 @@ final class FileSample {
     /** One table; a workbook may have several alike. */
     record Table(FoundTable found, List<ColumnProfile> columns, Excerpt rows) {}
 
-    private FileSample(SourceFile file, String charset, SampleSize size, Decisions.Asker asker, boolean unpivots)
+    private FileSample(
+            SourceFile file,
+            String charset,
+            SampleSize size,
+            Decisions.Asker asker,
+            boolean unpivots,
+            Optional<FoundTable> like)
             throws IOException {
         this.file = file;
         this.charset = charset;
@@ -60,7 +66,13 @@ final class FileSample {
         try (Container container = Container.open(file.original(), ContentLimits.DEFAULT)) {
             int entry = largestTable(container);
             FileFormat format = Formats.recognise(container, entry);
-            if (format.hasSheets()) {
+            Optional<FoundTable.Opened> known =
+                    like.isPresent() && format == FileFormat.CSV && container.kind() == Container.Kind.PLAIN
+                            ? like.get().againIn(container, size, decisions)
+                            : Optional.empty();
+            if (known.isPresent()) {
+                add(known.get());
+            } else if (format.hasSheets()) {
                 List<Sheet> sheets = GuessedSheets.of(Formats.book(format, container, entry));
                 for (Sheet sheet : sheets) {
                     add(FoundTable.of(format, sheet, size.amongSheets(sheets.size()), decisions));
@@ -81,7 +93,18 @@ final class FileSample {
 
     /** Reads a file with the likeliest answer to each question. */
     static FileSample read(SourceFile file, String charset, SampleSize size) throws IOException {
-        return new FileSample(file, charset, size, DraftAsker::likeliest, false);
+        return new FileSample(file, charset, size, DraftAsker::likeliest, false, Optional.empty());
+    }
+
+    /** Reads a file whose first line is that of this one. */
+    FileSample alike(SourceFile other) throws IOException {
+        return new FileSample(
+                other,
+                charset,
+                size,
+                DraftAsker::likeliest,
+                false,
+                Optional.of(found()).filter(table -> assumed.isEmpty() && table.hasPlainHeader()));
     }
 
     /** Asks the questions of this file, and reads it again if an answer is not the assumed one. */
@@ -90,7 +113,7 @@ final class FileSample {
         for (int i = 0; isSame && i < assumed.size(); i++) {
             isSame = asker.ask(assumed.get(i)).equals(DraftAsker.likeliest(assumed.get(i)));
         }
-        return isSame ? this : new FileSample(file, charset, size, asker, intoRows);
+        return isSame ? this : new FileSample(file, charset, size, asker, intoRows, Optional.empty());
     }
 
     /** The same tables with more rows, if the file has more and reads in the same way. */

@@ -1,20 +1,27 @@
 package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.draft.FolderDraft.Unfit;
 import io.landfall.engine.inspection.ChecksumFile;
+import io.landfall.engine.layout.header.ColumnNames;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -37,6 +44,8 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
 
     /** Each thread may hold a whole workbook. */
     private static final int MAX_THREADS = 4;
+
+    private static final int MAX_FIRST_LINE = 8 << 10;
 
     /** The files with one kind of table. */
     public static final class Kind {
@@ -87,6 +96,19 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
             return hasFolder ? folder.substring(0, folder.length() - 1) : name;
         }
 
+        /** The share of the newest file's headers that a contract knows; 0 if it is for another kind of table. */
+        public double likeness(DatasetContract contract) {
+            List<String> headers = samples.get(samples.size() - 1).tables().get(0).columns().stream()
+                    .map(column -> column.header)
+                    .filter(header -> !header.isBlank())
+                    .toList();
+            ColumnNames names = new ColumnNames(contract);
+            int common = names.count(headers);
+            return TableKinds.areAlike(common, headers.size(), names.inFile().size())
+                    ? common / (double) headers.size()
+                    : 0;
+        }
+
         /** Drafts their contract, without trying it. This can be done once. */
         public ContractDraft draft(String dataset, String title, Questions questions) throws IOException {
             FileSample lead = leadSample();
@@ -113,6 +135,11 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
         }
         List<Unfit> unfit = new ArrayList<>();
         List<FileSample> samples = samples(files, unfit);
+        if (files.isEmpty()) {
+            samples(
+                    all.stream().filter(file -> others.contains(file.name())).toList(),
+                    unfit); // says why they are none
+        }
         if (samples.stream().anyMatch(file -> !isProse(file))) {
             samples.stream().filter(FolderTables::isProse).forEach(file -> others.add(file.name()));
             samples.removeIf(FolderTables::isProse);
@@ -131,9 +158,7 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
         ExecutorService threads = Executors.newFixedThreadPool(
                 Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()));
         try {
-            List<Future<FileSample>> reading = files.stream()
-                    .map(file -> threads.submit(() -> FileSample.read(file, CsvDialect.FIND_CHARSET, size)))
-                    .toList();
+            List<Future<FileSample>> reading = start(files, size, threads);
             List<FileSample> samples = new ArrayList<>();
             for (int i = 0; i < files.size(); i++) {
                 try {
@@ -148,6 +173,49 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
             throw new InterruptedIOException("the draft was stopped");
         } finally {
             threads.shutdownNow();
+        }
+    }
+
+    /** The search for a header takes most of the time, so only the first of the files with one first line gets it. */
+    private static List<Future<FileSample>> start(List<SourceFile> files, SampleSize size, ExecutorService threads) {
+        List<String> lines = files.stream().map(FolderTables::firstLine).toList();
+        Map<String, Integer> firsts = new HashMap<>();
+        Map<Integer, Future<FileSample>> reading = new TreeMap<>();
+        for (int i = 0; i < files.size(); i++) {
+            SourceFile file = files.get(i);
+            if (lines.get(i).isEmpty() || firsts.putIfAbsent(lines.get(i), i) == null) {
+                reading.put(i, threads.submit(() -> FileSample.read(file, CsvDialect.FIND_CHARSET, size)));
+            }
+        }
+        for (int i = 0; i < files.size(); i++) {
+            if (!reading.containsKey(i)) {
+                SourceFile file = files.get(i);
+                Future<FileSample> first = Objects.requireNonNull(reading.get(firsts.get(lines.get(i))));
+                reading.put(i, threads.submit(() -> after(first, file, size)));
+            }
+        }
+        return List.copyOf(reading.values());
+    }
+
+    private static FileSample after(Future<FileSample> first, SourceFile file, SampleSize size)
+            throws IOException, InterruptedException {
+        try {
+            return first.get().alike(file);
+        } catch (ExecutionException e) { // that file is listed with its reason
+            return FileSample.read(file, CsvDialect.FIND_CHARSET, size);
+        }
+    }
+
+    /** Its bytes; empty unless the file is a text with a short one. */
+    private static String firstLine(SourceFile file) {
+        if (!FileKind.of(file.name()).extension().matches("(?i)csv|tsv|txt")) {
+            return "";
+        }
+        try (InputStream in = Channels.newInputStream(file.original().open())) {
+            String start = new String(in.readNBytes(MAX_FIRST_LINE), StandardCharsets.ISO_8859_1);
+            return start.substring(0, start.indexOf('\n') + 1);
+        } catch (IOException e) {
+            return ""; // reading it reports that
         }
     }
 

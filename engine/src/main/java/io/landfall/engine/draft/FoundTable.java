@@ -17,14 +17,17 @@ import io.landfall.engine.layout.GuessedSheets;
 import io.landfall.engine.layout.SheetHead;
 import io.landfall.engine.layout.TableFinder;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.header.Delimiters;
 import io.landfall.engine.layout.header.TextHead;
 import io.landfall.engine.layout.header.TitleParameters;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
+import io.landfall.format.csv.TextSource;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.RecordGrid;
+import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Sheet;
 import java.io.IOException;
 import java.util.Collections;
@@ -81,6 +84,34 @@ record FoundTable(
                 head.parameters());
         Excerpt read = size.isAll() ? NO_END : Excerpt.of(head.body(), size.bytes(), true);
         return new Opened(table, TableFinder.rows(size.isAll() ? head.body() : read.grid(), head.frame()), read);
+    }
+
+    /** The first rows of a text that begins with the {@linkplain #hasPlainHeader plain header} of another table; it needs no search. */
+    Optional<Opened> againIn(Container container, SampleSize size, Decisions decisions) throws IOException {
+        TextEnds ends = new TextEnds(container, 0, size.bytes());
+        String charset = TextHead.charset(ends.head(), CsvDialect.FIND_CHARSET, List.of(), decisions);
+        TextSource text = new TextSource(ends.head(), charset, Syntax.of(dialect), CsvDialect.DEFAULT);
+        List<Row> head = Delimiters.head(text.grid(1));
+        if (head.isEmpty() || !Frame.of(head, 0, 1).names().equals(names)) {
+            return Optional.empty();
+        }
+        Frame frame = Frame.of(head, 0, 1);
+        Excerpt read = ends.records(text, frame.bodyLine(), names.size());
+        return Optional.of(new Opened(
+                framed(format, dialect.in(charset), frame, List.of(), "", Map.of()),
+                read.isWhole() ? TableFinder.rows(read.grid(), frame) : read.grid(), // totals stand at the end
+                read));
+    }
+
+    /** Whether it is a text whose first line, and nothing else, is its header. */
+    boolean hasPlainHeader() {
+        HeaderLayout header = dialect.header();
+        return format == FileFormat.CSV
+                && header.present()
+                && header.skipLines() == 0
+                && !header.unitsLine()
+                && names.size() > 1
+                && names.equals(ownNames);
     }
 
     /** The table of an entry that is no workbook. */

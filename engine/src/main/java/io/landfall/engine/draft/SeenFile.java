@@ -111,7 +111,7 @@ final class SeenFile {
     private Optional<LocalDate> day(Row row, ColumnProfile column) {
         String text = row.text(column.field);
         return days.computeIfAbsent(
-                CLOCK.matcher(text).replaceFirst(""),
+                text.indexOf(':') < 0 ? text : CLOCK.matcher(text).replaceFirst(""),
                 any -> WrittenTime.of(text)
                         .flatMap(WrittenTime::date)
                         .flatMap(date -> date.day(column.order, WrittenTime.ANY_FIRST_YEAR)));

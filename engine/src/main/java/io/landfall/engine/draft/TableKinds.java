@@ -42,17 +42,22 @@ final class TableKinds {
         boolean isLike(Layout other) {
             long common = headers.stream().filter(other.headers::contains).count();
             int fewer = Math.min(headers.size(), other.headers.size());
-            if (!Collections.disjoint(series, other.series)) {
-                return 3 * common >= fewer;
-            }
             boolean follows = !dates.isEmpty()
                     && !other.dates.isEmpty()
                     && (dates.last().isBefore(other.dates.first())
                             || dates.first().isAfter(other.dates.last()));
+            if (!Collections.disjoint(series, other.series)) {
+                return 3 * common >= fewer || (follows && common > 0);
+            }
             return (follows && common > 2)
                     ? 2 * common >= fewer
-                    : (10 * common >= 7L * fewer && 2 * common >= Math.max(headers.size(), other.headers.size()));
+                    : areAlike(common, headers.size(), other.headers.size());
         }
+    }
+
+    /** Whether two tables are of one kind by their headers alone. */
+    static boolean areAlike(long common, int headers, int others) {
+        return common > 0 && 10 * common >= 7L * Math.min(headers, others) && 2 * common >= Math.max(headers, others);
     }
 
     /** The kind with the most files first, and in each the oldest file. */
