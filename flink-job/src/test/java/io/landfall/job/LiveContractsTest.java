@@ -157,6 +157,26 @@ class LiveContractsTest {
     }
 
     @Test
+    void leavesFilesInTheFolderThatNamesTheirDatasetsAndTakesItsSubfolders() throws Exception {
+        job.drop("Пасека", "мёд.csv", "Улей,Банок\nЛипа,3\n".getBytes(StandardCharsets.UTF_8));
+        waitsFor("мёд.csv");
+        job.drop("Пасека", "погода.csv", "Ветер,Градусы\nЮг,-4\n".getBytes(StandardCharsets.UTF_8));
+        waitsFor("погода.csv");
+        for (String dataset : List.of("paseka", "paseka-pogoda")) {
+            CommandFiles.send(job.commands(), "accept-" + dataset, "accept", Map.of("dataset", dataset));
+            assertThat(answer("accept-" + dataset)).endsWith("belong into the folder Пасека");
+        }
+
+        job.drop("Пасека", "2025/декабрь.csv", "Улей,Банок\nЛипа,5\nЛуг,2\n".getBytes(StandardCharsets.UTF_8));
+
+        assertThat(job.closed("paseka", "2025/декабрь.csv", 1).rows().stored()).isEqualTo(2);
+        assertThat(job.closed("paseka", "мёд.csv", 1).rows().stored()).isEqualTo(1);
+        assertThat(job.closed("paseka-pogoda", "погода.csv", 1).rows().stored()).isEqualTo(1);
+        assertThat(job.inbox().resolve("Пасека/мёд.csv")).exists();
+        assertThat(job.inbox().resolve("paseka")).doesNotExist();
+    }
+
+    @Test
     void proposesNoContractForACompanionAndReplacesNoneThatWasWritten() throws Exception {
         Hdfs hdfs = Hdfs.connect(job.hdfs().root());
         job.drop("engines", "a.yaml", "aim: full load\nengine: 7\n".getBytes(StandardCharsets.UTF_8));

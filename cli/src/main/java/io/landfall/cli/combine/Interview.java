@@ -8,6 +8,7 @@ import io.landfall.deployer.status.DatasetFiles;
 import io.landfall.deployer.status.OpenQuestion;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.engine.draft.Questions;
+import io.landfall.job.control.DirectAnswers;
 import io.landfall.job.direct.DirectJob;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -101,7 +102,7 @@ final class Interview implements Questions {
         OptionalInt chosen = decide(open.withoutCommand(terminal, "files"), choices.size(), 0);
         if (chosen.isPresent()) {
             Question.Choice choice = choices.get(chosen.getAsInt());
-            Optional<Message> refusal = job.answer(open.dataset(), open.question(), choice);
+            Optional<Message> refusal = DirectAnswers.answer(job, open.dataset(), open.question(), choice);
             if (refusal.isPresent()) {
                 progress.clear();
                 terminal.complain(terminal.bad(Terminal.plain(refusal.get().english())));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.json.Json;
+import io.landfall.engine.history.rows.Figure;
 import io.landfall.engine.storage.JoinedColumn;
 import java.math.BigDecimal;
 import java.util.Map;

@@ -6,6 +6,7 @@ import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.deployer.terminal.Terminal;
+import io.landfall.engine.history.rows.Figure;
 import io.landfall.publish.table.AnswerFile;
 import io.landfall.publish.table.RowsWorkbook;
 import java.math.BigDecimal;

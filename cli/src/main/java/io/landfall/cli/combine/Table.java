@@ -1,6 +1,7 @@
 package io.landfall.cli.combine;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.engine.history.rows.Figure;
 import io.landfall.engine.storage.JoinedColumn;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.text.FormulaEscape;
+import io.landfall.engine.history.rows.Figure;
 import io.landfall.engine.history.rows.MonthTotals;
 import io.landfall.engine.storage.CountingFile;
 import io.landfall.engine.storage.JoinParts;

@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.schedule.DeliveryRules;
 import io.landfall.contract.source.Source;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.Optional;
  * @param deliveries which files are expected regularly ({@code slaProperties})
  * @param largestFile the most bytes that a file should have ({@code slaProperties})
  * @param source the API or topic that rows come from besides, or instead ({@code servers})
+ * @param folder the dataset's folder in the inbox, unless it has the dataset's name and is its own ({@code landfall.folder})
  */
 public record ArrivalRules(
         List<String> include,
@@ -36,7 +38,8 @@ public record ArrivalRules(
         PublishRules publish,
         Optional<DeliveryRules> deliveries,
         Optional<Long> largestFile,
-        Optional<Source> source) {
+        Optional<Source> source,
+        Optional<Folder> folder) {
 
     /** Default time that a file and its companions wait for each other. */
     public static final Duration DEFAULT_WAIT = Duration.ofMinutes(10);
@@ -46,6 +49,52 @@ public record ArrivalRules(
         include = List.copyOf(include);
         exclude = List.copyOf(exclude);
         companions = List.copyOf(companions);
+    }
+
+    /** Rules for the folder with the dataset's name. */
+    public ArrivalRules(
+            List<String> include,
+            List<String> exclude,
+            Checksum checksum,
+            List<Companion> companions,
+            Duration companionWait,
+            Duplicates duplicates,
+            After after,
+            KeepRules keep,
+            PublishRules publish,
+            Optional<DeliveryRules> deliveries,
+            Optional<Long> largestFile,
+            Optional<Source> source) {
+        this(
+                include,
+                exclude,
+                checksum,
+                companions,
+                companionWait,
+                duplicates,
+                after,
+                keep,
+                publish,
+                deliveries,
+                largestFile,
+                source,
+                Optional.empty());
+    }
+
+    /**
+     * A folder in the inbox itself.
+     *
+     * @param name external text
+     * @param shared whether it has tables of other kinds, too; a file that no pattern takes then goes by its header
+     */
+    public record Folder(String name, boolean shared) {
+        /** The property that declares it. */
+        public static final String PROPERTY = "landfall.folder";
+
+        /** Whether a contract can name a folder. */
+        public static boolean isName(String name) {
+            return name.matches("[^/\\\\\\p{Cntrl}]{1,200}") && !InboxNames.isIgnored(name);
+        }
     }
 
     /** Default rules for files that match a glob. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import io.landfall.contract.dataset.ArrivalRules.After;
 import io.landfall.contract.dataset.ArrivalRules.Checksum;
 import io.landfall.contract.dataset.ArrivalRules.Duplicates;
+import io.landfall.contract.dataset.ArrivalRules.Folder;
 import io.landfall.contract.source.Source;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +22,7 @@ final class ArrivalRulesParser {
 
     /** The properties that are read here. */
     static final Set<String> PROPERTIES =
-            Set.of(FILE_PATTERN, EXCLUDE, CHECKSUM, COMPANIONS, DUPLICATES, AFTER, KEEP, PUBLISH);
+            Set.of(FILE_PATTERN, EXCLUDE, CHECKSUM, COMPANIONS, DUPLICATES, AFTER, KEEP, PUBLISH, Folder.PROPERTY);
 
     private ArrivalRulesParser() {}
 
@@ -50,7 +51,19 @@ final class ArrivalRulesParser {
                 PublishRulesParser.read(document, problems, properties.value(PUBLISH)),
                 DeliveryRulesParser.read(document, problems),
                 DeliveryRulesParser.largestFile(document),
-                source);
+                source,
+                folder(document, problems, properties.value(Folder.PROPERTY)));
+    }
+
+    private static Optional<Folder> folder(ContractDocument document, ContractProblems problems, JsonPointer place) {
+        JsonPointer namePlace = document.at(place).isObject() ? place.appendProperty("name") : place;
+        Optional<String> name = document.text(namePlace);
+        name.filter(given -> !Folder.isName(given))
+                .ifPresent(given -> problems.value(
+                        namePlace,
+                        MessageExcerpt.quoted(given) + " must be the name of one folder in the inbox, such as Sales"));
+        return name.map(
+                given -> new Folder(given, document.at(place).path("shared").asBoolean()));
     }
 
     /** The companions that a contract's properties declare. */

@@ -9,7 +9,7 @@ import java.util.Optional;
  * The format and rules of a dataset's files. Read from an Open Data Contract Standard v3.1.0 document by {@link
  * ContractReader}.
  *
- * @param dataset the dataset's name, {@code [a-z][a-z0-9-]*}; also the name of its folders in the inbox and on HDFS
+ * @param dataset the dataset's name, {@code [a-z][a-z0-9-]*}; also the name of its folders on HDFS
  * @param title title in reports and messages
  * @param version the contract's version
  * @param sha256 SHA-256 of the document in hex; identifies the rules that a file was checked against
@@ -230,6 +230,16 @@ public record DatasetContract(
                 senders,
                 overview,
                 series);
+    }
+
+    /** The name of its folder in the inbox; external text. */
+    public String folder() {
+        return arrival.folder().map(ArrivalRules.Folder::name).orElse(dataset);
+    }
+
+    /** Whether its folder has tables of other kinds, too. */
+    public boolean sharesFolder() {
+        return arrival.folder().filter(ArrivalRules.Folder::shared).isPresent();
     }
 
     /** What people call a column; its name if it is not declared, such as one that SQL derives. */

@@ -60,7 +60,12 @@ public final class FileHints {
     /** The dataset that a file outside of all datasets seems to belong to, by what it waits for. */
     public static Optional<String> likelyDataset(Message waitsFor) {
         return all(waitsFor)
-                .filter(message -> List.of("wait.folder", "wait.same-columns", "draft.similar", "draft.same-columns")
+                .filter(message -> List.of(
+                                "wait.folder",
+                                "wait.named-folder",
+                                "wait.same-columns",
+                                "draft.similar",
+                                "draft.same-columns")
                         .contains(message.code()))
                 .map(message -> String.valueOf(message.values().get("dataset")))
                 .findFirst();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Edit;
+import io.landfall.contract.internal.proposal.Survey;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +32,7 @@ import java.util.stream.Stream;
  *     text
  * @param answered how many of the questions someone has answered; the others are open
  * @param edits what people changed, a list for each time; applied again to each new draft
+ * @param survey all files that it is for; its type is internal, and proposals of earlier versions have none
  */
 public record ProposedContract(
         String dataset,
@@ -43,7 +46,8 @@ public record ProposedContract(
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> names,
         List<String> files,
         int answered,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<List<Edit>> edits) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<List<Edit>> edits,
+        Optional<Survey> survey) {
     /** Copies the lists. */
     public ProposedContract {
         rejects = List.copyOf(rejects);
@@ -51,6 +55,62 @@ public record ProposedContract(
         names = Map.copyOf(names);
         files = List.copyOf(files);
         edits = edits.stream().map(List::copyOf).toList();
+    }
+
+    /** A proposal without a survey. */
+    public ProposedContract(
+            String dataset,
+            String yaml,
+            String source,
+            long rows,
+            long passing,
+            TableSample sample,
+            List<RejectedLine> rejects,
+            List<Question> questions,
+            Map<String, String> names,
+            List<String> files,
+            int answered,
+            List<List<Edit>> edits) {
+        this(
+                dataset,
+                yaml,
+                source,
+                rows,
+                passing,
+                sample,
+                rejects,
+                questions,
+                names,
+                files,
+                answered,
+                edits,
+                Optional.empty());
+    }
+
+    /** The same proposal with a survey. */
+    public ProposedContract with(Survey other) {
+        return new ProposedContract(
+                dataset,
+                yaml,
+                source,
+                rows,
+                passing,
+                sample,
+                rejects,
+                questions,
+                names,
+                files,
+                answered,
+                edits,
+                Optional.of(other));
+    }
+
+    /** The paths below the inbox of all files that it is known to be for. */
+    public List<String> paths() {
+        return Stream.of(List.of(source), files, survey.map(Survey::paths).orElse(List.of()))
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 
     /** A proposal whose questions are all open. */
@@ -82,13 +142,14 @@ public record ProposedContract(
                 names,
                 files,
                 Math.min(count, questions.size()),
-                edits);
+                edits,
+                survey);
     }
 
     /** The same proposal with other edits, which its document has once it is drafted again. */
     public ProposedContract withEdits(List<List<Edit>> all) {
         return new ProposedContract(
-                dataset, yaml, source, rows, passing, sample, rejects, questions, names, files, answered, all);
+                dataset, yaml, source, rows, passing, sample, rejects, questions, names, files, answered, all, survey);
     }
 
     /** The same with further edits. */
@@ -147,6 +208,6 @@ public record ProposedContract(
         List<String> more = new ArrayList<>(files);
         more.add(path);
         return new ProposedContract(
-                dataset, yaml, source, rows, passing, sample, rejects, questions, names, more, answered, edits);
+                dataset, yaml, source, rows, passing, sample, rejects, questions, names, more, answered, edits, survey);
     }
 }

@@ -27,13 +27,13 @@ public final class AbsentFiles {
      * @param names paths below it, in their {@linkplain NameSpellings#composed composed} spelling
      * @return those that it has in no spelling; empty if the mount is away, or something can't be listed
      */
-    public Optional<Set<String>> among(String dataset, Collection<String> names, boolean needsSentinel) {
+    public Optional<Set<String>> among(String top, Collection<String> names, boolean needsSentinel) {
         try {
             if (!isMounted(needsSentinel)) {
                 return Optional.empty();
             }
             Listing listing = new Listing(names);
-            listing.read(dataset);
+            listing.read(top);
             return listing.complete && isMounted(needsSentinel) ? Optional.of(listing.absent) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty(); // the watch reports the state of the mount
@@ -66,10 +66,10 @@ public final class AbsentFiles {
             }
         }
 
-        void read(String dataset) throws IOException {
+        void read(String top) throws IOException {
             while (!folders.isEmpty() && !absent.isEmpty()) {
                 folder = folders.removeLast();
-                String path = dataset + "/" + folder;
+                String path = top + "/" + folder;
                 try {
                     inbox.list(path.substring(0, path.length() - 1), this);
                 } catch (NoSuchFileException e) {

@@ -192,7 +192,7 @@ final class FileCompleteness {
     }
 
     private SeekableByteChannel open(Found file) throws IOException {
-        return scan.inbox().open(rules.dataset() + "/" + file.path());
+        return scan.inbox().open(rules.folder() + "/" + file.path());
     }
 
     private void unreadable(Found file, IOException why) {

@@ -105,7 +105,7 @@ public final class FolderAtRest {
                 untaken.put(file.name(), Message.of("file.waits-for").with("reason", file.coded()));
             } else if (notice instanceof ArrivalNotice.UnknownFile file) {
                 untaken.put(
-                        file.name().substring(contract.dataset().length() + 1),
+                        file.name().substring(contract.folder().length() + 1),
                         Message.of("file.other-name")
                                 .with("patterns", contract.arrival().include()));
             }

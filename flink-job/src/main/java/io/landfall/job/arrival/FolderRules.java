@@ -11,9 +11,13 @@ import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.sender.Senders;
 import io.landfall.contract.text.Glob;
 import io.landfall.engine.inspection.ChecksumFile;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Classifies the files in a dataset's folder by name, as the contract declares. */
 public final class FolderRules {
@@ -27,6 +31,9 @@ public final class FolderRules {
     private final boolean alone;
     private final List<Glob> include;
     private final List<Glob> exclude;
+
+    /** The rules of the other datasets with the same folder. */
+    private List<FolderRules> neighbours = List.of();
 
     /**
      * What {@link ContentCompleteness} needs to know of the format.
@@ -106,6 +113,29 @@ public final class FolderRules {
         return dataset;
     }
 
+    /** Whether a contract takes or excludes a path below its folder. */
+    public static Predicate<String> claims(DatasetContract contract) {
+        FolderRules rules = of(contract, Space.ENOUGH);
+        return path -> {
+            int name = path.lastIndexOf('/') + 1;
+            return rules.ownRole(path.substring(0, name), path.substring(name)) != Role.UNCLAIMED;
+        };
+    }
+
+    /** The name of the folder in the inbox. */
+    String folder() {
+        return arrival.folder().map(ArrivalRules.Folder::name).orElse(dataset);
+    }
+
+    /** Groups rules by their folders, and lets each know its neighbours. */
+    static Map<String, List<FolderRules>> byFolder(Collection<FolderRules> all) {
+        Map<String, List<FolderRules>> byFolder = all.stream().collect(Collectors.groupingBy(FolderRules::folder));
+        byFolder.values()
+                .forEach(group -> group.forEach(rules -> rules.neighbours =
+                        group.stream().filter(other -> !other.equals(rules)).toList()));
+        return byFolder;
+    }
+
     String contract() {
         return contract;
     }
@@ -146,11 +176,26 @@ public final class FolderRules {
     }
 
     /**
-     * The role of a file.
+     * The role of a file. In a shared folder the files of other datasets are excluded, and only the first dataset reports a file that
+     * none takes.
      *
      * @param folder its folder below the dataset's, empty or ending with a slash
      */
     Role role(String folder, String name) {
+        Role own = ownRole(folder, name);
+        if (neighbours.isEmpty()) {
+            return own;
+        }
+        String data =
+                ChecksumFile.Kind.of(name).map(kind -> kind.dataName(name)).orElse(name);
+        boolean isOfOther = ownRole(folder, data) == Role.UNCLAIMED
+                && neighbours.stream()
+                        .anyMatch(other ->
+                                other.dataset.compareTo(dataset) < 0 || other.ownRole(folder, data) != Role.UNCLAIMED);
+        return isOfOther ? Role.EXCLUDED : own;
+    }
+
+    private Role ownRole(String folder, String name) {
         if (CorrectionName.matches(dataset, name)) {
             return Role.DATA;
         }

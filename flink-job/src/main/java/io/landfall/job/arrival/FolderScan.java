@@ -67,7 +67,8 @@ final class FolderScan {
     }
 
     private boolean list(String folder, Directory directory) {
-        String path = folder.isEmpty() ? dataset : dataset + "/" + folder.substring(0, folder.length() - 1);
+        String path =
+                folder.isEmpty() ? rules.folder() : rules.folder() + "/" + folder.substring(0, folder.length() - 1);
         try {
             scan.inbox().list(path, directory);
             return true;
@@ -102,7 +103,7 @@ final class FolderScan {
         @Override
         public void unclear(String name, IOException why) {
             complete = false;
-            scan.unlisted(dataset + "/" + folder + name, why);
+            scan.unlisted(rules.folder() + "/" + folder + name, why);
         }
 
         @Override
@@ -122,7 +123,8 @@ final class FolderScan {
             switch (role) {
                 case DATA -> data(found);
                 case COMPANION, CHECKSUM -> sides.put(sideName(role, entry.name()), found);
-                case UNCLAIMED -> scan.unclaimed(dataset, key, found.known(), dataset + "/" + found.path(), entry);
+                case UNCLAIMED ->
+                    scan.unclaimed(dataset, key, found.known(), rules.folder() + "/" + found.path(), entry);
                 case EXCLUDED -> throw new IllegalStateException("handled above");
             }
         }

@@ -77,7 +77,7 @@ final class InboxScan {
     boolean isSettled(FolderRules rules, FolderScan.Found file) {
         return isSettled(file.known())
                 || (rules.isOfSender(file.path())
-                        && canOpen(rules.dataset() + "/" + file.folder()
+                        && canOpen(rules.folder() + "/" + file.folder()
                                 + InboxNames.wholeMarker(
                                         file.entry().name(), file.entry().bytes())));
     }

@@ -207,14 +207,19 @@ final class InboxWatch {
         } catch (IOException e) {
             return new Mount(MountState.DEAD, dead(e));
         }
+        Map<String, List<FolderRules>> byFolder = FolderRules.byFolder(rules.values());
         Collections.sort(folders);
         Collections.rotate(folders, turn++); // so that a full folder does not delay the others
         for (String folder : folders) {
             String name = folder.substring(0, folder.length() - 1);
-            FolderRules of = rules.get(name);
-            boolean listed = of == null ? scanUnclaimed(scan, folder) : new FolderScan(scan, of).scan();
-            if (!listed) {
-                complete.remove(of == null ? ELSEWHERE : name);
+            List<FolderRules> datasets = byFolder.getOrDefault(name, List.of());
+            if (datasets.isEmpty() && !scanUnclaimed(scan, folder)) {
+                complete.remove(ELSEWHERE);
+            }
+            for (FolderRules of : datasets) {
+                if (!new FolderScan(scan, of).scan()) {
+                    complete.remove(of.dataset());
+                }
             }
         }
         Mount mount = look();

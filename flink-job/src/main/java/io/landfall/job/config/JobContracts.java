@@ -122,6 +122,13 @@ public final class JobContracts implements Serializable {
         return newest == null ? Set.of() : newest.contracts().keySet();
     }
 
+    /** The name of a dataset's folder in the inbox, by its newest contract. */
+    public String folderOf(String dataset) throws IOException {
+        DatasetContract contract = now().byDataset().get(dataset);
+        contract = contract == null ? latest().byDataset().get(dataset) : contract;
+        return contract == null ? dataset : contract.folder();
+    }
+
     /** The contract of a dataset, if there is one. */
     public Optional<DatasetContract> of(String dataset) throws IOException {
         return Optional.ofNullable(now().byDataset().get(dataset));

@@ -1,117 +1,199 @@
 package io.landfall.job.contracts;
 
-import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.dataset.ArrivalRules.Folder;
+import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.internal.preset.NewProperties;
+import io.landfall.contract.internal.proposal.Survey;
 import io.landfall.contract.ledger.LedgerFiles;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.draft.ChosenAnswers;
-import io.landfall.engine.draft.CleanNames;
 import io.landfall.engine.draft.ContractDraft;
-import io.landfall.engine.draft.FileKind;
-import io.landfall.engine.draft.Questions;
+import io.landfall.engine.draft.FolderTables;
+import io.landfall.engine.draft.FolderTables.Kind;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
-import io.landfall.engine.trial.LocalFile;
 import io.landfall.format.source.UnreadableFileException;
-import io.landfall.job.arrival.FileNameCodec;
-import io.landfall.job.landing.copy.MoveIntoFolder;
+import io.landfall.job.config.JobContracts;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Drafts contracts from files in the inbox. */
+/** Drafts proposals from the files that wait in the inbox. */
 public final class DraftFromInbox {
-    private static final Logger LOG = LoggerFactory.getLogger(DraftFromInbox.class);
-    private static final int MAX_RELATED = 1_000;
+    /** A larger file is tried only if the others are no smaller. */
+    private static final long MAX_TRIED_BYTES = 16 << 20;
+
+    private static final int MAX_REMARKS = 100;
 
     private final Path inbox;
     private final LedgerFiles hdfs;
+    private final JobContracts contracts;
 
     /** Reads files in this inbox. */
     public DraftFromInbox(Path inbox, LedgerFiles hdfs) {
         this.hdfs = hdfs;
         this.inbox = inbox;
+        this.contracts = new JobContracts(() -> hdfs);
+    }
+
+    /** Waiting files, and their tables. */
+    record Read(WaitingFiles files, FolderTables tables) {
+        List<String> paths(Kind kind) {
+            return kind.files().stream().map(file -> files.file(file).path()).toList();
+        }
+
+        /** How many files a proposal and a kind have in common. */
+        long shared(Kind kind, ProposedContract proposed) {
+            return paths(kind).stream()
+                    .filter(Set.copyOf(proposed.paths())::contains)
+                    .count();
+        }
+
+        /** The paths below the folder of the files of all other kinds and datasets. */
+        List<String> foreign(Kind kind) {
+            return Stream.concat(
+                            files.claimed().stream(),
+                            tables.kinds().stream()
+                                    .filter(other -> !other.equals(kind))
+                                    .flatMap(other -> names(other).stream()))
+                    .toList();
+        }
+
+        /** Empty for files in the inbox itself, whose names give it. */
+        String title(Kind kind) {
+            if (files.folder().isEmpty()) {
+                return "";
+            }
+            return files.claimed().isEmpty() || kind.name().isEmpty()
+                    ? tables.title(files.folder(), kind)
+                    : files.folder() + " - " + kind.name();
+        }
+    }
+
+    static List<String> names(Kind kind) {
+        return kind.files().stream().map(SourceFile::name).toList();
+    }
+
+    /** Reads the files that wait with the one at a path below the inbox. */
+    Read read(String path, Instant arrivedAt) throws IOException {
+        WaitingFiles files =
+                WaitingFiles.around(inbox, path, contracts.latest().byDataset().values());
+        return new Read(files, FolderTables.read(files.sources(arrivedAt)));
     }
 
     /**
-     * Drafts a contract for the files of a new dataset.
+     * Drafts a proposal for one kind of table, with what people have changed in an earlier one.
      *
-     * @param path of one of them below the inbox
-     * @param arrivedAt decides the century of two-digit years
-     * @throws IOException if it can't be read, or not as any supported format
+     * @param names what columns are called instead of what their headers give
      */
-    ContractDraft draft(String dataset, String path, Instant arrivedAt, Questions questions) throws IOException {
-        List<SourceFile> source = source(path, arrivedAt);
-        ContractDraft draft = ContractDraft.of(source, dataset, CsvDialect.FIND_CHARSET, questions);
-        if (!NewProperties.areAllowed(hdfs)) {
-            return draft.withoutSeries();
-        }
-        try {
-            return draft.withSeries(
-                    source,
-                    related(path).stream()
-                            .flatMap(other -> source(other, arrivedAt).stream())
-                            .toList(),
-                    questions);
-        } catch (UnreadableFileException | FileSystemException e) {
-            LOG.info("the files beside {} can't show their series; additions are proposed", path, e);
-            return draft;
-        }
+    ProposedContract draft(
+            Read read,
+            Kind kind,
+            String dataset,
+            Optional<ProposedContract> before,
+            List<Integer> answers,
+            Map<String, String> names)
+            throws IOException {
+        ChosenAnswers questions = new ChosenAnswers(answers, names);
+        ContractDraft plain = kind.draft(dataset, read.title(kind), questions);
+        boolean isAllowed = NewProperties.areAllowed(hdfs);
+        boolean staysInFolder = isAllowed && Folder.isName(read.files().folder());
+        ContractDraft draft = (isAllowed ? plain : plain.withoutSeries()).edited(editor -> {
+            if (staysInFolder) {
+                declareFolder(editor, read, kind, plain);
+            }
+            before.ifPresent(earlier -> earlier.edits().forEach(edits -> Edits.apply(edits, editor)));
+        });
+        SourceFile tried = kind.lead().original().length() <= MAX_TRIED_BYTES
+                ? kind.lead()
+                : Collections.min(
+                        kind.files(),
+                        Comparator.comparingLong(file -> file.original().length()));
+        List<String> moving = read.paths(kind).stream()
+                .filter(path -> !path.startsWith(draft.contract().folder() + "/"))
+                .toList();
+        ProposedContract proposed = ContractDraft.tried(draft.yaml(), List.of(tried))
+                .proposed(read.files().file(tried).path(), questions.asked(), names, moving)
+                .withEdits(before.map(ProposedContract::edits).orElse(List.of()))
+                .withAnswered(answers.size());
+        Survey survey = survey(read, kind);
+        return proposed.with(survey.with(before.filter(earlier -> earlier.yaml().equals(proposed.yaml()))
+                .flatMap(ProposedContract::survey)
+                .filter(earlier -> earlier.stamp().equals(survey.stamp()))
+                .flatMap(Survey::forecast)));
     }
 
-    /** A file and those with its ending that would come into its dataset with it. */
-    private List<String> related(String path) throws IOException {
-        MoveIntoFolder folders = new MoveIntoFolder(inbox.toString());
-        String ending = path.substring(path.lastIndexOf('.') + 1);
-        String family = FileKind.family(path);
-        String dataset = CleanNames.dataset(FileKind.stem(path));
-        Stream<String> others = path.contains("/")
-                ? folders.filesIn(path.substring(0, path.indexOf('/'))).stream()
-                : folders.looseFiles().stream()
-                        .filter(other -> FileKind.family(other).equalsIgnoreCase(family)
-                                || CleanNames.dataset(FileKind.stem(other)).equals(dataset));
-        return Stream.concat(
-                        Stream.of(path),
-                        others.filter(other -> other.endsWith(ending)).sorted())
-                .distinct()
-                .limit(MAX_RELATED)
+    /** The folder stays the dataset's. Its descriptions are left out, and the files of other kinds are not taken. */
+    private static void declareFolder(ContractEditor editor, Read read, Kind kind, ContractDraft draft) {
+        String folder = read.files().folder();
+        List<String> foreign = read.foreign(kind);
+        if (!foreign.isEmpty()) {
+            editor.setProperty(editor.root(), Folder.PROPERTY, new TreeMap<>(Map.of("name", folder, "shared", true)));
+        } else if (!folder.equals(draft.contract().dataset())) {
+            editor.setProperty(editor.root(), Folder.PROPERTY, folder);
+        }
+        if (PathPatterns.takesAny(draft.contract().arrival().include(), foreign)) {
+            editor.setProperty(editor.root(), "landfall.filePattern", PathPatterns.of(names(kind), foreign));
+        }
+        editor.setProperty(editor.root(), "landfall.exclude", PathPatterns.exactly(descriptions(read, draft)));
+    }
+
+    /** The files that are no tables, and no companions either. */
+    private static List<String> descriptions(Read read, ContractDraft draft) {
+        List<String> suffixes = Stream.concat(
+                        Stream.of(".yaml", ".yml"),
+                        draft.contract().arrival().companions().stream().map(Companion::suffix))
+                .toList();
+        return read.tables().others().stream()
+                .filter(name -> suffixes.stream().noneMatch(name::endsWith))
                 .toList();
     }
 
-    private List<SourceFile> source(String path, Instant arrivedAt) {
-        return List.of(new SourceFile(
-                path.substring(path.indexOf('/') + 1),
-                new LocalFile(FileNameCodec.path(inbox, path)),
-                arrivedAt,
-                Map.of(),
-                ""));
+    private static Survey survey(Read read, Kind kind) {
+        return new Survey(
+                read.files().folder(),
+                read.paths(kind),
+                read.files().stamp(kind.files()),
+                Stream.concat(
+                                read.tables().unfit().stream()
+                                        .map(file -> new Survey.Remark(file.name(), file.reason())),
+                                read.tables().others().stream()
+                                        .filter(name -> !name.matches("(?s).*\\.ya?ml"))
+                                        .map(name -> new Survey.Remark(name, Message.of("draft.description"))))
+                        .limit(MAX_REMARKS)
+                        .toList(),
+                read.tables().kinds().stream()
+                        .filter(other -> !other.equals(kind))
+                        .map(read::title)
+                        .filter(title -> !title.isEmpty())
+                        .limit(MAX_REMARKS)
+                        .toList(),
+                Optional.empty());
     }
 
     /**
-     * Drafts a proposed contract once more.
+     * Drafts a proposed contract once more, from the files that wait now.
      *
      * @param answers places of the answers to its questions
      * @param names what columns are called instead of what their headers give
      */
     public ProposedContract again(
             ProposedContract before, List<Integer> answers, Map<String, String> names, Instant now) throws IOException {
-        ChosenAnswers questions = new ChosenAnswers(answers, names);
-        ContractDraft draft = draft(before.dataset(), before.source(), now, questions);
-        if (!before.edits().isEmpty()) {
-            ContractEditor editor = new ContractEditor(draft.yaml().getBytes(StandardCharsets.UTF_8));
-            before.edits().forEach(edits -> Edits.apply(edits, editor));
-            draft = ContractDraft.tried(
-                    new String(editor.document(), StandardCharsets.UTF_8), source(before.source(), now));
-        }
-        return draft.proposed(before.source(), questions.asked(), names, before.files())
-                .withEdits(before.edits());
+        Read read = read(before.source(), now);
+        Kind kind = read.tables().kinds().stream()
+                .filter(each -> read.shared(each, before) > 0)
+                .max(Comparator.comparingLong(each -> read.shared(each, before)))
+                .orElseThrow(() -> new UnreadableFileException("vanished", Message.of("draft.files-gone")));
+        return draft(read, kind, before.dataset(), Optional.of(before), answers, names);
     }
 }

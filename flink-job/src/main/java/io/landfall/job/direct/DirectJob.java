@@ -1,51 +1,43 @@
 package io.landfall.job.direct;
 
-import io.landfall.contract.answer.Choices;
-import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.event.EventData.Command;
-import io.landfall.contract.event.EventData.CommandResult;
-import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
-import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Question;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.storage.CountingFile;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
+import io.landfall.job.arrival.FileNameCodec;
 import io.landfall.job.arrival.FolderAtRest;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
-import io.landfall.job.control.Control;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.claim.ClaimFiles;
 import io.landfall.job.landing.commit.CatchUp;
+import io.landfall.job.landing.commit.Commits;
+import io.landfall.job.landing.history.FileHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.Stream;
 
 /**
  * Processes the files of a folder with the job's own stages and commands, in this process and over a store in a local folder. Each call
@@ -65,7 +57,6 @@ public final class DirectJob implements AutoCloseable {
     private final JobContracts contracts;
     private final ExecutorService threads;
     private final ProcessClaims claims;
-    private int commands;
 
     /** Keeps all that it writes below {@code scratch}, an existing folder that the caller removes. */
     public DirectJob(Path folder, Path scratch, Progress progress) throws IOException {
@@ -104,8 +95,9 @@ public final class DirectJob implements AutoCloseable {
                 ContractReader.read(document.name(), document.content()).dataset();
         new ApplyContracts(hdfs, Clock.systemUTC())
                 .apply(List.of(new Document(dataset + ContractReader.SUFFIX, document.content())), BY);
-        Files.createSymbolicLink(inbox.resolve(dataset), folder);
-        return contract(dataset);
+        DatasetContract contract = contract(dataset);
+        Files.createSymbolicLink(FileNameCodec.path(inbox, contract.folder()), folder);
+        return contract;
     }
 
     /** The contract in force, which answers may have changed. */
@@ -123,27 +115,17 @@ public final class DirectJob implements AutoCloseable {
         claims.process(all);
     }
 
-    /** Answers a question for all files that wait with it, and from now on if that is possible. Returns the reason of a refusal. */
-    public Optional<Message> answer(String dataset, Question question, Question.Choice choice)
-            throws IOException, InterruptedException {
-        Command command = new Command(
-                Verb.ANSWER.word(),
-                Map.of(
-                        "dataset", dataset,
-                        "question", question.id(),
-                        "choice", Choices.argument(choice),
-                        "lasting", String.valueOf(Choices.canLast(question, choice))),
-                BY);
-        String id = BY + "-" + ++commands;
-        Claims done = Control.connect(settings, contracts, threads)
-                .carryOut(new StageEvent(id, id, BY, Instant.now(), 0, command), command);
+    /** Carries out a command with the parts of this job. */
+    public interface Commanding {
+        Claims carryOut(JobSettings settings, JobContracts contracts, ExecutorService threads) throws IOException;
+    }
+
+    /** Carries out a command about a dataset, and processes what follows from it. Returns the command's events. */
+    public List<StageEvent> command(String dataset, Commanding command) throws IOException, InterruptedException {
+        Claims done = command.carryOut(settings, contracts, threads);
         claims.process(done.claims());
         claims.process(CatchUp.one(hdfs, dataset).claims()); // as the job does when it sees a new contract
-        return done.events().stream()
-                .flatMap(event -> event.data() instanceof CommandResult result && result.outcome() != Outcome.DONE
-                        ? Stream.of(result.coded())
-                        : Stream.empty())
-                .findFirst();
+        return done.events();
     }
 
     /** The files that count in a history of the store, by their dates and then by their names. */
@@ -171,5 +153,7 @@ public final class DirectJob implements AutoCloseable {
     public void close() {
         threads.shutdownNow();
         claims.close();
+        Commits.forget(hdfs);
+        FileHistory.forget(hdfs);
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.preset;
 
+import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.series.SeriesRules;
@@ -25,6 +26,7 @@ public final class NewProperties {
     public static List<String> of(DatasetContract contract) {
         List<String> found = new ArrayList<>();
         contract.series().ifPresent(series -> found.add(SeriesRules.PROPERTY));
+        contract.arrival().folder().ifPresent(folder -> found.add(ArrivalRules.Folder.PROPERTY));
         if (contract.senders().all().stream()
                 .anyMatch(sender -> sender.allNames().size() > 1)) {
             found.add("landfall.senders (id, formerNames)");

@@ -50,7 +50,7 @@ public final class Preflight {
         Path inbox = settings.path(Setting.INBOX);
         if (settings.isOwn(inbox)) {
             for (DatasetContract contract : contracts) {
-                Files.createDirectories(inbox.resolve(contract.dataset()));
+                Files.createDirectories(inbox.resolve(contract.folder()));
             }
             markAsMounted(inbox);
         }

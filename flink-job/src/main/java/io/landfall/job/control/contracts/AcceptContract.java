@@ -85,12 +85,22 @@ public final class AcceptContract implements Handler {
         } catch (InvalidContractException e) {
             throw new RefusedException(Message.text(Order.shortened(String.valueOf(e.getMessage()))));
         }
-        inbox.move(dataset, proposed.get().files());
+        contracts.latest();
+        String folder = contracts.folderOf(dataset);
+        inbox.move(
+                folder,
+                accepted.paths().stream()
+                        .filter(path -> !path.startsWith(folder + "/"))
+                        .toList());
         hdfs.delete(Layout.draft(name));
         if (!isNew) {
             return Answer.done(Message.of("command.accept.kept").with("dataset", dataset));
         }
-        Message done = Message.of("command.accept.done").with("dataset", dataset);
+        Message done = folder.equals(dataset)
+                ? Message.of("command.accept.done").with("dataset", dataset)
+                : Message.of("command.accept.in-folder")
+                        .with("dataset", dataset)
+                        .with("folder", folder);
         boolean isOpen = !ContractReader.read(document.name(), document.content())
                 .reading()
                 .open()
@@ -106,7 +116,7 @@ public final class AcceptContract implements Handler {
                         || proposed.edits().stream()
                                 .flatMap(List::stream)
                                 .anyMatch(edit -> edit.column().isEmpty() && edit.set() == Attribute.TITLE));
-        if (!isRenamed || proposed.source().contains("/")) {
+        if (!isRenamed || proposed.paths().stream().anyMatch(path -> path.contains("/"))) {
             return proposed.dataset();
         }
         String name = CleanNames.dataset(title);

@@ -1,13 +1,16 @@
 package io.landfall.job.control.contracts;
 
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.draft.FileKind;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.arrival.FolderRules;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
@@ -18,6 +21,8 @@ import io.landfall.job.landing.copy.MoveIntoFolder;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,7 +57,7 @@ public final class JoinDataset implements Handler {
         Plan plan = before.isPresent()
                 ? before.get()
                 : commands.keep(order.id(), "plan", prepare(order, target), Plan.class);
-        inbox.move(target.contract().dataset(), plan.files());
+        inbox.move(target.contract().folder(), plan.files());
         Optional<String> proposal = order.find(Argument.PROPOSAL);
         if (proposal.isPresent()) {
             hdfs.delete(Layout.draft(proposal.get()));
@@ -63,16 +68,16 @@ public final class JoinDataset implements Handler {
     }
 
     private Plan prepare(Order order, Attributes target) throws IOException, RefusedException {
-        Set<String> datasets = contracts.latest().byDataset().keySet();
+        Collection<DatasetContract> datasets = contracts.latest().byDataset().values();
         List<String> files = candidates(order).stream()
                 .filter(inbox::has)
-                .filter(file -> !datasets.contains(file.split("/", 2)[0]))
+                .filter(file -> datasets.stream().noneMatch(contract -> takes(contract, file)))
                 .toList();
         if (files.isEmpty()) {
             throw new RefusedException(Message.of("edit.no-files"));
         }
         for (String file : files) {
-            if (inbox.has(target.contract().dataset() + "/" + file.substring(file.indexOf('/') + 1))) {
+            if (inbox.has(target.contract().folder() + "/" + file.substring(file.indexOf('/') + 1))) {
                 throw new RefusedException(Message.of("edit.name-taken")
                         .with("file", file)
                         .with("dataset", target.contract().title()));
@@ -90,10 +95,20 @@ public final class JoinDataset implements Handler {
         if (proposal.isEmpty()) {
             return order.find(Argument.NAME).stream().toList();
         }
-        List<String> files = new ArrayList<>(
-                new ProposedContracts(hdfs).required(proposal.get()).files());
-        files.addAll(inbox.filesIn(proposal.get()));
-        return files;
+        ProposedContract proposed = new ProposedContracts(hdfs).required(proposal.get());
+        Set<String> files = new LinkedHashSet<>(proposed.paths());
+        if (!proposed.contract().sharesFolder()) {
+            files.addAll(inbox.filesIn(proposed.contract().folder()));
+        }
+        return List.copyOf(files);
+    }
+
+    private static boolean takes(DatasetContract contract, String path) {
+        String[] parts = path.split("/", 2);
+        return parts[0].equals(contract.folder())
+                && (!contract.sharesFolder()
+                        || parts.length == 1
+                        || FolderRules.claims(contract).test(parts[1]));
     }
 
     @Override

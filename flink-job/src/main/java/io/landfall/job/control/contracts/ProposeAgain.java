@@ -66,8 +66,7 @@ public final class ProposeAgain implements Handler {
                     each.stream().map(edit -> edit.renamed(given[0], given[1])).toList());
         });
         try {
-            return drafts.again(before.withEdits(edits), answers, names, clock.instant())
-                    .withAnswered(answers.size());
+            return drafts.again(before.withEdits(edits), answers, names, clock.instant());
         } catch (InvalidEditException e) {
             throw new RefusedException(e.coded());
         } catch (UnreadableFileException e) {

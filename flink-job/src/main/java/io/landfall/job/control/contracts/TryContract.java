@@ -9,6 +9,7 @@ import io.landfall.contract.edit.EditWords;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.proposal.Forecast;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
@@ -29,7 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** {@code try}: reports what the contract in force, or an edit of it, would change for the newest files, and for the rows that count. Saves nothing. */
+/** {@code try}: reports what the contract in force, or an edit of it, would change for the newest files, and for the rows that count; and what accepting a proposal gives. Changes no contract. */
 public final class TryContract implements Handler {
     private static final int FILES = 10;
     private static final int MAX_LINES = 15;
@@ -40,20 +41,25 @@ public final class TryContract implements Handler {
     private final Hdfs hdfs;
     private final ContractChanges changes;
     private final ProposeAgain drafting;
+    private final ForecastProposal forecasts;
 
     /** Takes its parts. */
     public TryContract(JobContracts contracts, Hdfs hdfs, String inbox, Clock clock) {
         this.hdfs = hdfs;
         this.changes = new ContractChanges(contracts, hdfs, clock);
+        this.forecasts = new ForecastProposal(hdfs, inbox);
         this.drafting = new ProposeAgain(hdfs, inbox, clock);
     }
 
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
-        if (order.find(Argument.CHANGES).isEmpty()) {
-            return Answer.done(effects(new ContractEditor(changes.document(order)).contract()));
-        }
         Optional<ProposedContract> proposed = new ProposedContracts(hdfs).find(order.required(Argument.DATASET));
+        if (order.find(Argument.CHANGES).isEmpty()) {
+            return Answer.done(
+                    proposed.isPresent()
+                            ? forecast(proposed.get())
+                            : effects(new ContractEditor(changes.document(order)).contract()));
+        }
         byte[] document = proposed.isPresent() ? proposed.get().document() : changes.document(order);
         Attributes before = new Attributes(document);
         List<Edit> edits = ContractChanges.edits(order, before.contract());
@@ -76,6 +82,16 @@ public final class TryContract implements Handler {
                         proposed.isPresent()
                                 ? effects(drafting.tried(order, proposed.get().withEdit(edits)))
                                 : withStoredRows(after.contract())));
+    }
+
+    private Message forecast(ProposedContract proposed) throws IOException, RefusedException {
+        Forecast forecast = forecasts.of(proposed.dataset());
+        return Message.of("draft.forecast")
+                .with("files", forecast.files())
+                .with("all", proposed.paths().size())
+                .with("rows", forecast.allRows())
+                .with("rejected", forecast.rejected())
+                .with("lacking", forecast.lacking().size());
     }
 
     /** The first line is the effect of the change that saving commits. */

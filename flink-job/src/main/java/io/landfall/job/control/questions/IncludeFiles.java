@@ -92,7 +92,7 @@ public final class IncludeFiles implements Handler {
                 .with("file", Order.shortened(name))
                 .with("dataset", contract.dataset());
         try {
-            Path folder = inbox.resolve(contract.dataset()).toRealPath();
+            Path folder = FileNameCodec.path(inbox, contract.folder()).toRealPath();
             Path file = FileNameCodec.path(folder, name);
             // The name is external input: no links, and no way out of the folder.
             if (name.startsWith("/") || !file.toRealPath().equals(file) || !Files.isRegularFile(file)) {

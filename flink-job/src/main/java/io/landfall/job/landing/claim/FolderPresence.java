@@ -17,6 +17,7 @@ import io.landfall.engine.history.Step;
 import io.landfall.job.arrival.AbsentFiles;
 import io.landfall.job.arrival.ArrivalNotice.FolderListed;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
+import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.commit.Commits;
@@ -49,6 +50,7 @@ final class FolderPresence {
 
     private final Commits commits;
     private final ContractStore contracts;
+    private final JobContracts inForce;
     private final FileHistory history;
     private final AbsentFiles absent;
     private final Clock clock;
@@ -65,6 +67,7 @@ final class FolderPresence {
     FolderPresence(Hdfs hdfs, AbsentFiles absent, Clock clock) {
         this.commits = Commits.of(hdfs);
         this.contracts = new ContractStore(hdfs);
+        this.inForce = new JobContracts(() -> hdfs);
         this.history = new FileHistory(hdfs);
         this.absent = absent;
         this.clock = clock;
@@ -120,8 +123,10 @@ final class FolderPresence {
                         .filter(place -> !place.file().wasCollected() && place.outcome() != Place.Outcome.CORRECTION)
                         .filter(wanted)
                         .toList());
-        Optional<Set<String>> missing =
-                absent.among(dataset, known.stream().map(FolderPresence::name).toList(), needsSentinel);
+        Optional<Set<String>> missing = absent.among(
+                inForce.folderOf(dataset),
+                known.stream().map(FolderPresence::name).toList(),
+                needsSentinel);
         if (missing.isEmpty()) {
             return List.of();
         }

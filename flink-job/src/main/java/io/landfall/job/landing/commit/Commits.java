@@ -47,6 +47,11 @@ public final class Commits {
         return BY_ROOT.computeIfAbsent(hdfs.root(), any -> new Commits(hdfs));
     }
 
+    /** Frees what is kept of a temporary root. */
+    public static void forget(Hdfs hdfs) {
+        BY_ROOT.remove(hdfs.root());
+    }
+
     /** See {@link HistoryLayout#IN_FORCE}. */
     public boolean isInForce() throws IOException {
         return hdfs.exists(HistoryLayout.IN_FORCE);

@@ -27,7 +27,7 @@ public final class AllInputs implements Inputs {
     }
 
     /** Whether the collector fetched an input; a file in the inbox may have such a name, too. */
-    private boolean isFetched(Input input) {
+    private boolean isFetched(Input input) throws IOException {
         return FileRef.isCollected(input.name()) && !inbox.has(input);
     }
 

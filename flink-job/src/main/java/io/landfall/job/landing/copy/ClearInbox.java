@@ -39,7 +39,7 @@ public final class ClearInbox {
         this.contracts = contracts;
         this.history = new FileHistory(hdfs);
         this.inbox = Path.of(inbox);
-        this.reader = new InboxReader(inbox);
+        this.reader = new InboxReader(inbox, hdfs);
     }
 
     /** A file as it was when its generation was claimed. */

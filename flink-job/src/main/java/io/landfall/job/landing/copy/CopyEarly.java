@@ -51,7 +51,7 @@ public final class CopyEarly {
     public CopyEarly(JobSettings settings, Hdfs hdfs) {
         this.settings = settings;
         this.hdfs = hdfs;
-        this.inbox = new InboxReader(settings.inbox());
+        this.inbox = new InboxReader(settings.inbox(), hdfs);
         this.contracts = new PinnedContracts(hdfs);
     }
 

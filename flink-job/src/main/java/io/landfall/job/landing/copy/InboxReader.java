@@ -2,7 +2,9 @@ package io.landfall.job.landing.copy;
 
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hashes;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.arrival.FileNameCodec;
+import io.landfall.job.config.JobContracts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -32,13 +34,30 @@ public final class InboxReader implements Inputs {
 
     private final Path inbox;
     private final Set<String> localTypes;
+    private final Folders folders;
 
-    public InboxReader(String inbox) {
+    /** Gives the folder of a dataset. */
+    private interface Folders {
+        String of(String dataset) throws IOException;
+    }
+
+    /** Reads in the folders that the contracts in force name. */
+    public InboxReader(String inbox, Hdfs hdfs) {
+        this(inbox, LOCAL, new JobContracts(() -> hdfs)::folderOf);
+    }
+
+    /** Takes the name of a dataset for that of its folder. */
+    InboxReader(String inbox) {
         this(inbox, LOCAL);
     }
 
     InboxReader(String inbox, Set<String> localTypes) {
+        this(inbox, localTypes, dataset -> dataset);
+    }
+
+    private InboxReader(String inbox, Set<String> localTypes, Folders folders) {
         this.inbox = Path.of(inbox);
+        this.folders = folders;
         this.localTypes = localTypes;
     }
 
@@ -75,8 +94,8 @@ public final class InboxReader implements Inputs {
     }
 
     /** The file with this name; one that would lead out of the inbox was never listed, and is refused here once more. */
-    Path path(String dataset, String name) throws InaccessibleException {
-        Path folder = inbox.resolve(dataset);
+    Path path(String dataset, String name) throws IOException, InaccessibleException {
+        Path folder = FileNameCodec.path(inbox, folders.of(dataset)).normalize();
         Path source = FileNameCodec.path(folder, name).normalize();
         if (!source.startsWith(folder) || source.equals(folder)) {
             throw new InaccessibleException("unsafe-name", Message.of("file.unsafe-name"));
@@ -85,7 +104,7 @@ public final class InboxReader implements Inputs {
     }
 
     /** Whether there is such a file now. */
-    boolean has(Input input) {
+    boolean has(Input input) throws IOException {
         try {
             return Files.exists(path(input.dataset(), input.name()), LinkOption.NOFOLLOW_LINKS);
         } catch (InaccessibleException e) {

@@ -18,7 +18,7 @@ public final class KeepInput {
 
     /** Copies from the inbox to this file system. */
     public KeepInput(JobSettings settings, Hdfs hdfs) {
-        this.copy = new CopyFile(new InboxReader(settings.inbox()), hdfs);
+        this.copy = new CopyFile(new InboxReader(settings.inbox(), hdfs), hdfs);
         this.hdfs = hdfs;
     }
 

@@ -27,7 +27,7 @@ public final class MoveIntoFolder {
         try {
             return Stream.of(file.split("/", -1)).noneMatch(part -> part.isEmpty() || InboxNames.isIgnored(part))
                     && Files.isRegularFile(inbox.path("", file), LinkOption.NOFOLLOW_LINKS);
-        } catch (InaccessibleException e) {
+        } catch (IOException | InaccessibleException e) {
             return false; // it is not below the inbox
         }
     }
@@ -57,18 +57,19 @@ public final class MoveIntoFolder {
     }
 
     /**
-     * Makes the dataset's folder, and moves files into it. Their own top folder is left out of the new path.
+     * Makes a dataset's folder, and moves files into it. Their own top folder is left out of the new path.
      *
      * @param files paths below the inbox
      * @return how many were moved; those that are gone, or whose new name is taken, are not
      */
-    public int move(String dataset, List<String> files) throws IOException {
+    public int move(String folder, List<String> files) throws IOException {
         int moved = 0;
         try {
-            Files.createDirectories(inbox.path("", dataset));
+            Files.createDirectories(inbox.path("", folder));
+            Files.deleteIfExists(root.resolve(InboxNames.newMarker(folder)));
             for (String file : files) {
                 Path source = inbox.path("", file);
-                Path target = inbox.path(dataset, file.substring(file.indexOf('/') + 1));
+                Path target = inbox.path(folder, file.substring(file.indexOf('/') + 1));
                 if (Files.exists(source) && !Files.exists(target)) {
                     Files.createDirectories(target.getParent());
                     moved += isMoved(source, target) ? 1 : 0;

@@ -69,6 +69,11 @@ public final class FileHistory {
         }
     }
 
+    /** Frees what is kept of a temporary root. */
+    public static void forget(Hdfs hdfs) {
+        SHARED.keySet().removeIf(ledger -> ledger.startsWith(hdfs.path(Layout.LEDGER) + "/"));
+    }
+
     private Shared shared(String dataset) {
         return SHARED.computeIfAbsent(hdfs.path(Layout.ledger(dataset)).toString(), any -> new Shared(dataset));
     }

@@ -77,7 +77,7 @@ public final class LandUnit {
 
     /** Lands files of the inbox, and what the collector fetched, on this file system. */
     public LandUnit(JobSettings settings, Hdfs hdfs, Clock clock) {
-        this(settings, hdfs, clock, new AllInputs(new InboxReader(settings.inbox()), hdfs));
+        this(settings, hdfs, clock, new AllInputs(new InboxReader(settings.inbox(), hdfs), hdfs));
     }
 
     LandUnit(JobSettings settings, Hdfs hdfs, Clock clock, Inputs inputs) {

@@ -1,10 +1,9 @@
-package io.landfall.cli.combine;
+package io.landfall.engine.history.rows;
 
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.total.UnitTotals;
-import io.landfall.engine.history.rows.MonthTotals;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -22,9 +21,9 @@ import java.util.TreeMap;
  * @param total for all time; empty for a mean without weight
  * @param months by month; the rows without a date are under an empty text
  */
-record Figure(Measure measure, String unit, Optional<BigDecimal> total, Map<String, BigDecimal> months) {
+public record Figure(Measure measure, String unit, Optional<BigDecimal> total, Map<String, BigDecimal> months) {
     /** Those of a dataset, its main total first. Amounts in different units are never added up. */
-    static List<Figure> of(TotalRules rules, Map<MonthTotals.Key, Total> totals) {
+    public static List<Figure> of(TotalRules rules, Map<MonthTotals.Key, Total> totals) {
         List<Figure> figures = new ArrayList<>();
         for (Measure measure : rules.measures()) {
             Map<String, Map<String, Total>> bySpelling = new TreeMap<>();

@@ -1,0 +1,49 @@
+package io.landfall.job.control;
+
+import io.landfall.contract.answer.Choices;
+import io.landfall.contract.command.Verb;
+import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.event.EventData.CommandResult;
+import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.job.direct.DirectJob;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Answers the questions of a {@link DirectJob} by the job's own command. */
+public final class DirectAnswers {
+    private static final String BY = "combine";
+
+    private DirectAnswers() {}
+
+    /** Answers a question for all files that wait with it, and from now on if that is possible. Returns the reason of a refusal. */
+    public static Optional<Message> answer(DirectJob job, String dataset, Question question, Question.Choice choice)
+            throws IOException, InterruptedException {
+        Command command = new Command(
+                Verb.ANSWER.word(),
+                Map.of(
+                        "dataset", dataset,
+                        "question", question.id(),
+                        "choice", Choices.argument(choice),
+                        "lasting", String.valueOf(Choices.canLast(question, choice))),
+                BY);
+        String id = BY + "-" + UUID.randomUUID();
+        StageEvent event = new StageEvent(id, id, BY, Instant.now(), 0, command);
+        return job
+                .command(
+                        dataset,
+                        (settings, contracts, threads) ->
+                                Control.connect(settings, contracts, threads).carryOut(event, command))
+                .stream()
+                .flatMap(each -> each.data() instanceof CommandResult result && result.outcome() != Outcome.DONE
+                        ? Stream.of(result.coded())
+                        : Stream.empty())
+                .findFirst();
+    }
+}

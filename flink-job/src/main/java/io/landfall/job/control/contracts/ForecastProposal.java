@@ -1,0 +1,192 @@
+package io.landfall.job.control.contracts;
+
+import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.ContractReader.Document;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.proposal.Forecast;
+import io.landfall.contract.internal.proposal.Survey;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.Ledger;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.store.ProposedContract;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.history.rows.Figure;
+import io.landfall.engine.history.rows.MonthTotals;
+import io.landfall.engine.storage.CountingFile;
+import io.landfall.job.arrival.FileNameCodec;
+import io.landfall.job.arrival.FolderAtRest;
+import io.landfall.job.control.order.Order;
+import io.landfall.job.control.order.RefusedException;
+import io.landfall.job.direct.DirectJob;
+import io.landfall.job.direct.Progress;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds out what accepting a proposal gives, by processing copies of its files in a temporary store. */
+final class ForecastProposal {
+    private static final Logger LOG = LoggerFactory.getLogger(ForecastProposal.class);
+
+    /** More takes minutes, and memory that running files need. */
+    private static final long MAX_BYTES = 64L << 20;
+
+    private static final int MAX_FILES = 1_000;
+    private static final int MAX_FIGURES = 12;
+
+    /** One at a time in a process, so that several open pages cost no more than one. */
+    private static final Object TURN = new Object();
+
+    private final Hdfs hdfs;
+    private final Path inbox;
+    private final ProposedContracts proposals;
+    private final long maxBytes;
+
+    ForecastProposal(Hdfs hdfs, String inbox) {
+        this(hdfs, inbox, MAX_BYTES);
+    }
+
+    ForecastProposal(Hdfs hdfs, String inbox, long maxBytes) {
+        this.hdfs = hdfs;
+        this.inbox = Path.of(inbox);
+        this.proposals = new ProposedContracts(hdfs);
+        this.maxBytes = maxBytes;
+    }
+
+    /** The forecast of a proposal. It is kept with it, unless that has changed meanwhile. */
+    Forecast of(String dataset) throws IOException, RefusedException {
+        synchronized (TURN) {
+            ProposedContract proposed = proposals.required(dataset);
+            Optional<Forecast> known = proposed.survey().flatMap(Survey::forecast);
+            if (known.isPresent()) {
+                return known.get();
+            }
+            Forecast forecast = calculate(proposed);
+            Optional<ProposedContract> now = proposals
+                    .find(dataset)
+                    .filter(other -> other.yaml().equals(proposed.yaml())
+                            && other.survey().isPresent()
+                            && other.survey()
+                                    .map(Survey::stamp)
+                                    .equals(proposed.survey().map(Survey::stamp)));
+            if (now.isPresent()) {
+                hdfs.write(
+                        Layout.draft(dataset),
+                        Json.bytes(
+                                now.get().with(now.get().survey().orElseThrow().with(Optional.of(forecast)))));
+            }
+            return forecast;
+        }
+    }
+
+    private Forecast calculate(ProposedContract proposed) throws IOException, RefusedException {
+        Path scratch = Files.createTempDirectory("landfall-forecast-");
+        try {
+            Path folder = Files.createDirectory(scratch.resolve("files"));
+            int files = copyNewest(proposed.survey().map(Survey::paths).orElseGet(proposed::paths), folder);
+            try (DirectJob job = new DirectJob(folder, scratch, Progress.NONE)) {
+                DatasetContract contract =
+                        job.apply(new Document(proposed.dataset() + ContractReader.SUFFIX, proposed.document()));
+                FolderAtRest copies = new FolderAtRest(folder);
+                FolderAtRest.Arrivals arrivals = copies.scan(contract, Set.copyOf(copies.names()));
+                job.process(arrivals);
+                return result(job, contract, files, new TreeMap<>(arrivals.untaken()));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the job is stopping");
+        } catch (IOException | RuntimeException e) { // of files that may be gone, or of the local disk; never of HDFS
+            LOG.warn("the files of the proposal {} can't be tried", proposed.dataset(), e);
+            throw new RefusedException(
+                    Message.of("draft.forecast-failed").with("error", Order.shortened(String.valueOf(e))));
+        } finally {
+            remove(scratch);
+        }
+    }
+
+    /** Returns how many were copied. */
+    private int copyNewest(List<String> paths, Path folder) throws IOException {
+        long room = maxBytes;
+        int copied = 0;
+        while (copied < Math.min(paths.size(), MAX_FILES)) {
+            String path = paths.get(paths.size() - 1 - copied);
+            Path source = FileNameCodec.path(inbox, path);
+            room -= Files.size(source);
+            if (room < 0) {
+                break;
+            }
+            Path target = FileNameCodec.path(folder, path.substring(path.indexOf('/') + 1));
+            Files.createDirectories(target.getParent());
+            Files.copy(source, target, LinkOption.NOFOLLOW_LINKS);
+            Files.setLastModifiedTime(target, Files.getLastModifiedTime(source));
+            copied++;
+        }
+        return copied;
+    }
+
+    private static Forecast result(DirectJob job, DatasetContract contract, int files, Map<String, Message> lacking)
+            throws IOException {
+        History history = History.read(job.store(), contract.dataset());
+        MonthTotals totals = new MonthTotals(job.store(), contract);
+        long rejected = 0;
+        for (CountingFile file : job.counting(history)) {
+            totals.add(file.version(), file.entry(), file.ended(), file.summary());
+            rejected += file.entry().rows().quarantined();
+        }
+        for (LedgerEntry entry : new Ledger(job.store()).newest(contract.dataset())) {
+            need(history.state(), entry)
+                    .ifPresent(text -> lacking.put(entry.file().name(), text));
+        }
+        List<Survey.Remark> remarks = new ArrayList<>();
+        lacking.forEach((name, text) -> remarks.add(new Survey.Remark(name, text)));
+        return new Forecast(
+                files,
+                totals.rows(),
+                Figure.of(TotalRules.of(contract), totals.totals()).stream()
+                        .limit(MAX_FIGURES)
+                        .map(figure -> new Forecast.Figure(
+                                figure.measure().column(), figure.unit(), figure.total(), figure.months()))
+                        .toList(),
+                rejected,
+                remarks);
+    }
+
+    /** The question that a file would wait with, or the reason of its refusal. */
+    private static Optional<Message> need(DatasetState state, LedgerEntry entry) {
+        Place place = state.place(entry.file().fileId()).orElseThrow();
+        if (place.outcome() != Place.Outcome.READ) {
+            return entry.question().map(Question::text).or(() -> entry.failure().map(failure -> failure.coded()));
+        }
+        return state.version(place.version())
+                .filter(any -> state.status(place) == FileStatus.WAITS)
+                .flatMap(version -> version.decision().doubt())
+                .map(doubt -> doubt.text());
+    }
+
+    private static void remove(Path folder) throws IOException {
+        try (Stream<Path> paths = Files.walk(folder)) {
+            for (Path each : paths.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(each);
+            }
+        }
+    }
+}

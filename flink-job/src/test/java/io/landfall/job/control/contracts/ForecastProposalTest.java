@@ -1,0 +1,76 @@
+package io.landfall.job.control.contracts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.internal.proposal.Forecast;
+import io.landfall.contract.internal.proposal.Survey;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.TableSample;
+import io.landfall.contract.store.ProposedContract;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.contracts.DraftFromInbox;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ForecastProposalTest {
+    private static final String JUNE = "Day,Stall,Amount\n2026-06-10,Hill,5\n2026-06-11,Hill,7\n2026-06-12,Mead,8\n";
+
+    private Path inbox;
+    private Hdfs hdfs;
+
+    @BeforeEach
+    void proposesAFolderWithACorrectedCopy(@TempDir Path folder) throws IOException {
+        inbox = folder.resolve("inbox");
+        hdfs = Hdfs.connect(folder.resolve("warehouse").toUri().toString());
+        Path rents = Files.createDirectories(inbox.resolve("Аренда"));
+        Files.setLastModifiedTime(Files.writeString(rents.resolve("2026-06.csv"), JUNE), FileTime.fromMillis(0));
+        Files.writeString(rents.resolve("2026-06 again.csv"), JUNE.replace(",8", ",9"));
+        Files.writeString(rents.resolve("2026-07.csv"), "Day,Stall,Amount\n2026-07-10,Hill,30\n");
+        ProposedContract empty = new ProposedContract(
+                "arenda",
+                "",
+                "Аренда/2026-06.csv",
+                0,
+                0,
+                new TableSample(List.of(), List.of(), 0),
+                List.of(),
+                List.of(),
+                Map.of(),
+                List.of());
+        hdfs.write(
+                Layout.draft("arenda"),
+                Json.bytes(new DraftFromInbox(inbox, hdfs).again(empty, List.of(), Map.of(), Instant.now())));
+    }
+
+    @Test
+    void givesTheRowsAndTotalsWithoutTheFileThatWouldAsk() throws Exception {
+        Forecast forecast = new ForecastProposal(hdfs, inbox.toString()).of("arenda");
+
+        assertThat(forecast.files()).isEqualTo(3);
+        assertThat(forecast.rows()).isEqualTo(Map.of("2026-06", 3L, "2026-07", 1L));
+        assertThat(forecast.figures().get(0).total().orElseThrow())
+                .isEqualByComparingTo(BigDecimal.valueOf(5 + 7 + 8 + 30));
+        assertThat(forecast.lacking()).extracting(Survey.Remark::name).containsExactly("2026-06 again.csv");
+        assertThat(new ProposedContracts(hdfs).required("arenda").survey().flatMap(Survey::forecast))
+                .isPresent();
+        assertThat(hdfs.names(Layout.LEDGER)).isEmpty();
+    }
+
+    @Test
+    void triesOnlyTheNewestFilesOfALargeFolder() throws Exception {
+        Forecast forecast = new ForecastProposal(hdfs, inbox.toString(), JUNE.length()).of("arenda");
+
+        assertThat(forecast.files()).isEqualTo(1);
+        assertThat(forecast.rows()).isEqualTo(Map.of("2026-07", 1L));
+    }
+}
