@@ -1,7 +1,7 @@
+@import io.landfall.bot.contracts.EditorForm
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
-@import io.landfall.contract.edit.Attributes
 @import io.landfall.contract.event.EventData.Dataset
 @import io.landfall.contract.ledger.RejectedLine
 @import io.landfall.contract.store.ProposedContract
@@ -9,14 +9,22 @@
 @param Texts texts
 @param Person person
 @param ProposedContract proposed
-@param Attributes values
+@param EditorForm form
 @param List<Dataset> datasets
-!{DatasetContract contract = values.contract();}
-@template.layout(texts = texts, person = person, title = contract.title(), assets = List.of("editor.css"), content = @`
+!{DatasetContract contract = form.values().contract(); var survey = proposed.survey();}
+@template.layout(texts = texts, person = person, title = contract.title(), assets = List.of("editor.js", "editor.css"), content = @`
   <p class="back"><a href="/datasets">${texts.get("datasets")}</a></p>
   <h1><bdi>${contract.title()}</bdi></h1>
   <p class="proposed"><span class="state">${texts.get("state.proposed")}</span>
-    ${texts.get("proposal.accepts", proposed.passing(), proposed.rows())}</p>
+    @if(proposed.paths().size() == 1)
+      ${texts.get("proposal.accepts", proposed.passing(), proposed.rows())}
+    @else
+      ${texts.get("proposal.files", proposed.paths().size())}
+    @endif
+    @if(survey.isPresent() && !survey.get().otherKinds().isEmpty())
+      <a href="/datasets"><bdi>${texts.get("proposal.other-kinds", String.join(", ", survey.get().otherKinds()))}</bdi></a>
+    @endif
+  </p>
   @if(!proposed.questions().isEmpty())
     <form class="questions" data-send="/datasets/${proposed.dataset()}/propose">
       <%-- One open question at a time, since the next may depend on its answer. --%>
@@ -32,6 +40,10 @@
       @endfor
     </form>
   @endif
+  <div class="survey" data-proposal="${contract.sha256()}">
+    @template.editor.understood(texts, form)
+    @if(survey.isPresent())@template.editor.forecast(texts, contract, survey.get())@endif
+  </div>
   <form id="accept" class="fields decide senders" data-send="/datasets/${proposed.dataset()}/accept" data-then="${proposed.source().contains("/") ? "/?dataset=" + proposed.dataset() : "/"}"
     data-confirm="${proposed.answered() < proposed.questions().size() ? texts.get("proposal.open") : ""}">
     <label>${texts.get("editor.title")}<input type="text" name="title" value="${contract.title()}" required maxlength="200" autocomplete="off"></label>
@@ -48,17 +60,17 @@
     </form>
   @endif
   @if(!proposed.rejects().isEmpty())
-    <h2>${texts.get("proposal.rejects")}</h2>
+    <h2>${texts.get("proposal.rejects")}@if(proposed.paths().size() > 1) <small><bdi>${proposed.source()}</bdi></small>@endif</h2>
     <ul>
       @for(RejectedLine row : proposed.rejects())
         <li>@if(!row.namesItsPlace())${texts.get("file.line", row.line())} @endif<bdi>${texts.said(row.coded())}</bdi></li>
       @endfor
     </ul>
   @endif
-  <h2>${texts.get("proposal.rows")}</h2>
+  <h2>${texts.get("proposal.rows")}@if(proposed.paths().size() > 1) <small><bdi>${proposed.source()}</bdi></small>@endif</h2>
   @template.table(texts = texts, sample = proposed.sample(), titles = contract::titleOf)
   <h2>${texts.get("columns")}</h2>
-  @template.columns(texts = texts, values = values)
+  @template.columns(texts = texts, values = form.values())
   @if(!proposed.edits().isEmpty())
     <p><button data-post="/datasets/${proposed.dataset()}/revert">${texts.get("editor.undo.all")}</button></p>
   @endif

@@ -1,5 +1,4 @@
 @import com.fasterxml.jackson.databind.JsonNode
-@import com.fasterxml.jackson.databind.node.JsonNodeFactory
 @import io.landfall.bot.contracts.EditorForm
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.edit.Attribute
@@ -31,38 +30,17 @@
 
     <h2>${texts.get("editor.repeats")}</h2>
     @template.editor.series(texts, form)
-    <fieldset class="card" data-set="key">
-      <legend><b>${form.label(Attribute.KEY)}.</b> ${texts.get("editor.key")}</legend>
-      <p class="switches">
-        @for(Column column : form.columns())
-          <label><input type="checkbox" value="${column.name()}" checked="${form.values().of(Attribute.KEY).texts().contains(column.name())}"><bdi>${column.title()}</bdi></label>
-        @endfor
-      </p>
-    </fieldset>
+    @template.editor.key(texts, form)
 
     <h2 id="totals">${texts.get("editor.totals")}</h2>
-    <fieldset class="card" data-set="sums">
-      <legend><b>${form.label(Attribute.SUMS)}.</b> ${texts.get("editor.sums")}</legend>
-      <p class="switches">
-        @for(Column column : form.columns())
-          <label><input type="checkbox" value="${column.name()}" checked="${contract.overview().sums().contains(column.name())}"><bdi>${column.title()}</bdi></label>
-        @endfor
-      </p>
-    </fieldset>
+    @template.editor.sums(texts, form)
     <div class="fields card">
       <label>${form.label(Attribute.CATEGORY)}<select data-set="category">@template.editor.options(form.columnsOf("string|integer"), form.text("", Attribute.CATEGORY))</select></label>
       <label>${form.label(Attribute.REPORT_LANGUAGE)}<select data-set="report-language">@template.editor.options(form.choices("editor.usual-language", "en", "ru"), form.text("", Attribute.REPORT_LANGUAGE))</select></label>
     </div>
 
     <h2 id="senders">${form.label(Attribute.SENDERS)}</h2>
-    <p class="hint">${texts.get("editor.senders")}</p>
-    <div data-set="senders">
-      @for(JsonNode sender : form.values().of(Attribute.SENDERS).to())
-        @template.editor.sender(texts, form, sender)
-      @endfor
-      <template>@template.editor.sender(texts, form, JsonNodeFactory.instance.objectNode())</template>
-      <button type="button" data-add>${texts.get("editor.sender.add")}</button>
-    </div>
+    @template.editor.senders(texts, form)
 
     <h2 id="expected">${texts.get("editor.expected")}</h2>
     <div class="fields card" data-set="expected">

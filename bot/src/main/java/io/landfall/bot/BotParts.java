@@ -117,7 +117,7 @@ final class BotParts {
 
         this.accounts = new WebAccounts(database, persons, settings.web(), clock);
         this.rejectsButton = new RejectsButton(files, pending, messages);
-        this.inbox = new InboxFolder(settings.inbox(), settings.sentinel());
+        this.inbox = new InboxFolder(settings.inbox(), settings.sentinel(), datasets::folder);
         this.usedNames = new UsedNames(inbox, histories);
         this.senderInbox = new SenderInbox(database, inbox, clock);
         this.sentFiles = new SentFiles(database, datasets, messages, records, inbox, usedNames, senderInbox);

@@ -14,6 +14,8 @@ import io.landfall.contract.edit.EditWords;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.proposal.Forecast;
+import io.landfall.contract.internal.proposal.Survey;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -23,7 +25,9 @@ import io.landfall.contract.message.Phrases;
 import io.landfall.contract.store.ColumnMatches;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ProposedContract;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -206,6 +210,85 @@ final class EditorInTheBrowserTest {
                 .isEqualTo(Map.of("tons", List.of("Вес, т"), "note", List.of("Весовая Примечание")));
         assertThat(reading.ignoredColumns()).containsExactly("Поле");
         browser.await("#drop");
+    }
+
+    private static void propose(Optional<Forecast> forecast) {
+        ContractEditor editor = editor(HARVEST.replace("harvest", "fields").replace("<b>хозяйств</b>", "полей"));
+        Edits.apply(
+                List.of(
+                        Edit.of("", Attribute.SERIES, Map.of("kind", "additions")),
+                        Edit.of("", Attribute.KEY, List.of("ticket")),
+                        Edit.of("", Attribute.SUMS, List.of("tons")),
+                        Edit.of("", Attribute.SENDERS, List.of(Map.of("name", "Заря"), Map.of("name", "Луч")))),
+                editor);
+        hdfs.write(
+                Layout.draft("fields"),
+                new ProposedContract(
+                                "fields",
+                                new String(editor.document(), StandardCharsets.UTF_8),
+                                "Урожай/Заря/июнь.csv",
+                                1,
+                                1,
+                                sample(HARVEST, "2026-06-01", "Т-17", "41", ""),
+                                List.of(),
+                                List.of(),
+                                Map.of(),
+                                List.of())
+                        .with(new Survey(
+                                "Урожай",
+                                List.of("Урожай/Заря/июнь.csv", "Урожай/Луч/июль.csv", "Урожай/Луч/июль 2.csv"),
+                                "1",
+                                List.of(new Survey.Remark("<i>план.pdf", Message.of("draft.description"))),
+                                List.of("Урожай - погода"),
+                                forecast)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "ru"})
+    void showsWhatAProposalUnderstoodAndGivesAndChangesItThere(String language) throws Exception {
+        propose(Optional.empty());
+        open(language, "/datasets/fields");
+        assertThat(answer("try")).isEqualTo(Map.of("dataset", "fields"));
+        propose(Optional.of(new Forecast(
+                2,
+                Map.of("2026-06", 12L, "2026-07", 30L),
+                List.of(new Forecast.Figure(
+                        "tons",
+                        "",
+                        Optional.of(new BigDecimal("900")),
+                        Map.of("2026-06", new BigDecimal("250"), "2026-07", new BigDecimal("650")))),
+                1,
+                List.of(new Survey.Remark("Луч/июль 2.csv", Message.of("text.empty"))))));
+        open(language, "/datasets/fields");
+
+        assertThat(browser.await("#forecast .all").getText()).contains("42", "900");
+        assertThat(browser.await("#forecast .message").getText()).contains("2", "3");
+        assertThat(browser.await("#unfit").getText()).contains("<i>план.pdf");
+        assertThat(browser.await("#senders summary").getText()).contains("Заря, Луч");
+        assertThat(PageFit.problems(browser, "proposal-" + language)).isEmpty();
+
+        choose("[data-member=kind]", "cumulative");
+        click("#key summary");
+        click("[data-set=key] [value=ticket]");
+        assertThat(browser.await("#accept button").isEnabled()).isFalse();
+        click("#save");
+        assertThat(Edit.parse(answer("edit").getOrDefault("changes", "")))
+                .containsExactly(
+                        Edit.of("", Attribute.SERIES, Map.of("kind", "cumulative")),
+                        Edit.of("", Attribute.KEY, List.of()));
+        browser.await("#accept button:enabled");
+    }
+
+    @Test
+    void sendsAFolderWithItsSubfolders(@TempDir Path sent) throws Exception {
+        Files.writeString(Files.createDirectories(sent.resolve("Bees/2026")).resolve("may.csv"), "hive\n1\n");
+        Files.writeString(sent.resolve("Bees/.DS_Store"), "");
+
+        open("en", "/");
+        browser.all("#chosen-folder").get(0).sendKeys(sent.resolve("Bees").toString());
+
+        browser.await("#notice", "Sent.");
+        assertThat(folder.resolve("inbox/Bees/2026/may.csv")).hasContent("hive\n1\n");
     }
 
     @Test

@@ -21,11 +21,13 @@ import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.store.ContractSet;
+import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -227,6 +231,48 @@ class WebPagesTest {
         assertThat(put("/inbox/plan.csv?new=true", "x").statusCode()).isEqualTo(204);
         assertThat(folder.resolve("inbox").resolve(InboxNames.newMarker("plan.csv")))
                 .exists();
+    }
+
+    @Test
+    void putsTheFilesOfAFolderOrAZipIntoAFolder() throws Exception {
+        Path inbox = folder.resolve("inbox");
+        assertThat(put("/inbox/a.csv?new=true&folder=Bees/2026", "x").statusCode())
+                .isEqualTo(204);
+        assertThat(put("/inbox/a.csv?folder=Bees/..", "x").statusCode()).isEqualTo(400);
+        assertThat(putZip("bees.zip", "Bees/a.csv", "Bees/old/b.csv")).isEqualTo(204);
+        assertThat(putZip("run.zip", "run.csv", "run.yaml")).isEqualTo(204);
+        assertThat(putZip("odd.zip", "a.csv", "b".repeat(200) + ".csv")).isEqualTo(400);
+
+        assertThat(inbox.resolve("Bees (2)/old/b.csv")).hasContent("Bees/old/b.csv");
+        try (var files = Files.walk(inbox)) {
+            assertThat(files.filter(Files::isRegularFile)
+                            .map(file -> inbox.relativize(file).toString()))
+                    .containsExactlyInAnyOrder(
+                            "Bees/2026/a.csv",
+                            "Bees (2)/a.csv",
+                            "Bees (2)/old/b.csv",
+                            "run.zip",
+                            InboxNames.newMarker("Bees"),
+                            InboxNames.newMarker("Bees (2)"),
+                            InboxNames.newMarker("run.zip"));
+        }
+    }
+
+    /** Each file of the zip contains its name. */
+    private int putZip(String name, String... files) throws Exception {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            for (String file : files) {
+                zip.putNextEntry(new ZipEntry(file));
+                zip.write(file.getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return browser.send(
+                        request("/inbox/" + name + "?new=true&unpack=true")
+                                .PUT(BodyPublishers.ofByteArray(bytes.toByteArray()))
+                                .build(),
+                        HttpResponse.BodyHandlers.discarding())
+                .statusCode();
     }
 
     @Test

@@ -120,8 +120,8 @@ public final class DatasetPages implements WebFeature {
                     Map.of(
                             "proposed",
                             proposed.get(),
-                            "values",
-                            new Attributes(proposed.get().document()),
+                            "form",
+                            new EditorForm(new Attributes(proposed.get().document()), Pages.texts(context)),
                             "datasets",
                             Visitors.of(context).seesAll()
                                     ? likeliestFirst(proposed.get().contract())

@@ -8,6 +8,7 @@ import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.EditWords;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.sender.Sender;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -54,6 +55,32 @@ public final class EditorForm {
 
     public String text(String column, Attribute attribute) {
         return values.of(column, attribute).text();
+    }
+
+    public boolean isNumber(Column column) {
+        return text(column.name(), Attribute.TYPE).matches("integer|number|decimal.*");
+    }
+
+    /** The titles of some columns, or the word for none. */
+    public String titles(List<String> columns) {
+        return columns.isEmpty()
+                ? texts.get("editor.none")
+                : columns.stream().map(values.contract()::titleOf).collect(Collectors.joining(", "));
+    }
+
+    /** The names of the senders, and where they stand. */
+    public String senders() {
+        List<Sender> all = values.contract().senders().all();
+        if (all.isEmpty()) {
+            return texts.get("editor.none");
+        }
+        String names = String.join(", ", values.contract().senders().names());
+        return all.get(0)
+                .mark()
+                .map(mark -> texts.get(
+                        "proposal.senders.column", names, values.contract().titleOf(mark.column())))
+                .orElseGet(() -> texts.get(
+                        all.get(0).files().isEmpty() ? "proposal.senders.folder" : "proposal.senders.name", names));
     }
 
     /** A list, with one item in each line. */

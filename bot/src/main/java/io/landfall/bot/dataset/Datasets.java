@@ -81,6 +81,19 @@ public final class Datasets implements EventReaction {
                 .findFirst();
     }
 
+    /** The name of a dataset's folder in the inbox; external text. */
+    public String folder(String dataset) {
+        return contract(dataset).map(DatasetContract::folder).orElse(dataset);
+    }
+
+    /** The datasets that take files from a folder of the inbox. */
+    public List<String> inFolder(String folder) {
+        return contracts.stream()
+                .filter(contract -> contract.folder().equals(folder))
+                .map(DatasetContract::dataset)
+                .toList();
+    }
+
     /** Returns what people call a column, by its name; external text. */
     public UnaryOperator<String> columnTitles(String dataset) {
         return name -> contract(dataset).map(contract -> contract.titleOf(name)).orElse(name);

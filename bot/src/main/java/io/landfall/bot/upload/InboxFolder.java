@@ -15,27 +15,38 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Puts files into the inbox, whole or not at all. */
+/** Puts files into the inbox, whole or not at all. A path may begin with the name of a dataset in place of that of its folder. */
 public final class InboxFolder {
     private static final Pattern NAME = Pattern.compile("[^./\\\\\\p{Cntrl}][^/\\\\\\p{Cntrl}]{0,119}");
 
     /** File systems take no longer ones. */
     private static final int MOST_BYTES = 255;
 
+    private static final int MAX_DEPTH = 10;
+
     private final Path inbox;
     private final String sentinel;
+    private final UnaryOperator<String> folders;
 
     /**
      * Puts files there.
      *
      * @param sentinel name of the file that proves that the inbox is mounted; empty if there is none
+     * @param folders gives the folder of a dataset, and any other name as it is
      */
-    public InboxFolder(Path inbox, String sentinel) {
+    public InboxFolder(Path inbox, String sentinel, UnaryOperator<String> folders) {
+        this.folders = folders;
         this.inbox = inbox;
         this.sentinel = sentinel;
+    }
+
+    private String place(String path) {
+        int slash = path.indexOf('/');
+        return slash < 0 ? path : folders.apply(path.substring(0, slash)) + path.substring(slash);
     }
 
     /** Whether the inbox is there, so that a missing file means something. */
@@ -46,7 +57,7 @@ public final class InboxFolder {
     /** Whether there is certainly no file at a path below the inbox. U+FFFD stands for bytes of a name that are no UTF-8. */
     public boolean lacks(String path) {
         try {
-            return path.indexOf('\uFFFD') < 0 && Files.notExists(inbox.resolve(path), LinkOption.NOFOLLOW_LINKS);
+            return path.indexOf('\uFFFD') < 0 && Files.notExists(inbox.resolve(place(path)), LinkOption.NOFOLLOW_LINKS);
         } catch (InvalidPathException e) {
             return false; // the locale of this process can't write the name
         }
@@ -54,7 +65,7 @@ public final class InboxFolder {
 
     /** Whether there certainly is a file at a path below the inbox. */
     boolean has(String path) {
-        return Files.exists(inbox.resolve(path), LinkOption.NOFOLLOW_LINKS);
+        return Files.exists(inbox.resolve(place(path)), LinkOption.NOFOLLOW_LINKS);
     }
 
     /** Whether the inbox and each folder that is of no dataset lack a path. */
@@ -82,12 +93,29 @@ public final class InboxFolder {
                 : "send.name";
     }
 
+    /** Whether names with slashes between them may be a path in the inbox. */
+    static boolean isPath(String path) {
+        String[] names = path.split("/", -1);
+        return names.length <= MAX_DEPTH
+                && Stream.of(names).allMatch(name -> problem("", name).isEmpty());
+    }
+
+    /** Shows that a person sent a file, or its top folder, for a new dataset. */
+    void markAsNew(String path) throws IOException {
+        put(InboxNames.newMarker(path.split("/", 2)[0]), InputStream.nullInputStream());
+    }
+
+    /** Where a path is on this machine. */
+    Path resolve(String path) {
+        return inbox.resolve(place(path));
+    }
+
     /** Puts a file at a path below the inbox; one of the same name is replaced. Below a dataset's folder it follows no links. */
     void put(String path, InputStream content) throws IOException {
         if (!sentinel.isEmpty() && !isMounted()) {
             throw new IOException("the inbox is not mounted: " + inbox.resolve(sentinel) + " is missing");
         }
-        String[] names = path.split("/", -1);
+        String[] names = place(path).split("/", -1);
         Path folder = Files.createDirectories(inbox);
         for (int i = 0; i < names.length - 1; i++) {
             folder = folder.resolve(names[i]);
@@ -116,7 +144,8 @@ public final class InboxFolder {
         if (lacks(folder)) {
             return;
         }
-        try (DirectoryStream<Path> hidden = Files.newDirectoryStream(inbox.resolve(folder), InboxNames.UPLOAD + "*")) {
+        try (DirectoryStream<Path> hidden =
+                Files.newDirectoryStream(inbox.resolve(place(folder)), InboxNames.UPLOAD + "*")) {
             for (Path file : hidden) {
                 if (file.toFile().lastModified() < before.toEpochMilli()) {
                     Files.deleteIfExists(file);

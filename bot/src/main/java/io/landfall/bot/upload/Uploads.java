@@ -19,16 +19,18 @@ import io.landfall.contract.command.Role;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.sender.Senders;
+import io.landfall.contract.text.Glob;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.zip.ZipException;
 
 /**
  * Puts files that were sent on the page into the inbox, and records who sent them. Before each PUT, the page asks the same address with
@@ -78,7 +80,21 @@ public final class Uploads implements WebFeature {
                 false,
                 () -> (dataset.isEmpty() ? "" : dataset + "/")
                         + senderFolder(context, dataset)
+                        + folders(context, dataset)
                         + context.pathParam("name"));
+    }
+
+    /** Those that a file had where it was sent from, each with a slash. The dataset's own folder is not repeated. */
+    private String folders(Context context, String dataset) {
+        String given = Objects.requireNonNullElse(context.queryParam("folder"), "");
+        if (given.isEmpty()) {
+            return "";
+        }
+        if (!InboxFolder.isPath(given)) {
+            throw new BadRequestResponse(Pages.texts(context).get("upload.path"));
+        }
+        String own = datasets.folder(dataset) + "/";
+        return (given + "/").startsWith(own) ? (given + "/").substring(own.length()) : given + "/";
     }
 
     private String senderFolder(Context context, String dataset) {
@@ -118,15 +134,37 @@ public final class Uploads implements WebFeature {
         String path = names.claim(wanted, replaces ? SameName.REPLACE : choice(context, wanted))
                 .orElseThrow(() -> new ConflictResponse(Pages.texts(context).get("upload.same.refused")));
         try (InputStream content = context.req().getInputStream()) {
-            if (wanted.equals(name) && "true".equals(context.queryParam("new"))) {
-                inbox.put(InboxNames.newMarker(path), InputStream.nullInputStream());
+            boolean isNew = dataset.isEmpty() && "true".equals(context.queryParam("new"));
+            if (unpacks(context, dataset, path)) {
+                new ZipUpload(inbox).put(path, content, isNew);
+            } else {
+                if (isNew) {
+                    inbox.markAsNew(path);
+                }
+                inbox.put(path, content);
             }
-            inbox.put(path, content);
+        } catch (ZipException e) {
+            throw new BadRequestResponse(Pages.texts(context).get("upload.zip") + " (" + e.getMessage() + ")");
         } finally {
             names.release(path);
         }
         commands.recordSent(person, path);
         context.status(HttpStatus.NO_CONTENT);
+    }
+
+    /** A zip stays one file if its dataset takes such files, and for programs, which don't ask for this. */
+    private boolean unpacks(Context context, String dataset, String path) {
+        return "true".equals(context.queryParam("unpack"))
+                && path.toLowerCase(Locale.ROOT).endsWith(".zip")
+                && (dataset.isEmpty()
+                        || datasets.contract(dataset)
+                                .filter(contract -> !contract.senders()
+                                        .matches(
+                                                contract.arrival().include().stream()
+                                                        .map(Glob::of)
+                                                        .toList(),
+                                                path.substring(dataset.length() + 1)))
+                                .isPresent());
     }
 
     private static void ask(Context context, boolean isUsed) {

@@ -1,8 +1,10 @@
 "use strict";
 // The editor of a contract. Each element with data-set stands for an attribute; only those that changed are sent.
+// The page of a proposal has some of its controls, and saves without a check: a proposal changes no rows.
 {
   const form = document.getElementById("editor");
   const [check, save, preview] = ["check", "save", "preview"].map((id) => document.getElementById(id));
+  const isProposal = !check;
   const all = (selector, within = form) => [...within.querySelectorAll(selector)];
   const field = (within, attribute) => within.querySelector(`[data-set=${attribute}]`);
   const member = (within, name) => within.querySelector(`[data-member=${name}]`);
@@ -119,10 +121,16 @@
 
   /** Only what was checked can be saved. */
   function needsCheck() {
-    check.hidden = false;
-    save.hidden = true;
     preview.hidden = true;
     showSeries();
+    if (isProposal) {
+      const isChanged = changes() !== "[]";
+      document.getElementById("unsaved").hidden = !isChanged;
+      document.querySelector("#accept button").disabled = isChanged;
+      return;
+    }
+    check.hidden = false;
+    save.hidden = true;
     for (const box of all("[data-set=sums] input")) {
       box.parentElement.hidden = form.querySelector(`[data-column="${box.value}"]`).dataset.kind !== "number";
     }
@@ -184,7 +192,7 @@
   function show(text, bad = false) {
     result.textContent = text;
     result.classList.toggle("bad", bad);
-    preview.scrollIntoView({ block: "start" });
+    preview.scrollIntoView({ block: isProposal ? "nearest" : "start" });
   }
 
   async function send(button, verb, values) {
@@ -198,6 +206,12 @@
     event.preventDefault();
     const checked = changes();
     preview.hidden = false;
+    if (isProposal) {
+      if (await send(save, "edit", { changes: checked })) {
+        location.reload();
+      }
+      return;
+    }
     preview.focus();
     show(result.dataset.wait);
     if (await send(check, "try", { changes: checked }) && checked === changes()) {
@@ -208,17 +222,42 @@
   });
 
   save.addEventListener("click", async () => {
-    if (await send(save, "edit", { changes: changes(), contractSha256: form.dataset.contract })) {
+    if (!isProposal && await send(save, "edit", { changes: changes(), contractSha256: form.dataset.contract })) {
       location.assign(`${form.dataset.address}?saved=true`);
     }
   });
 
   const zone = member(form, "zone");
-  const zones = new Set([zone.value || new Intl.DateTimeFormat().resolvedOptions().timeZone, ...Intl.supportedValuesOf("timeZone")]);
-  zone.replaceChildren(...[...zones].map((name) => new Option(name)));
+  const zones = new Set([zone?.value || new Intl.DateTimeFormat().resolvedOptions().timeZone, ...Intl.supportedValuesOf("timeZone")]);
+  zone?.replaceChildren(...[...zones].map((name) => new Option(name)));
   all("[data-column]").forEach(showType);
   remember(all("[data-set]"));
   needsCheck();
+
+  /** Follows a proposal that is drafted again as more files come, and asks for its figures. */
+  const calculated = new WeakSet();
+  async function follow() {
+    const now = document.querySelector("[data-proposal]")?.dataset.proposal;
+    if (now && now !== form.dataset.contract && changes() === "[]") {
+      location.reload();
+      return;
+    }
+    const accept = document.querySelector("#accept button");
+    if (accept && changes() !== "[]") {
+      accept.disabled = true;
+    }
+    const waiting = document.querySelector("[data-forecast]");
+    if (waiting && !calculated.has(waiting)) {
+      calculated.add(waiting);
+      if (await command(waiting.dataset.forecast, undefined, (text, bad) => { waiting.textContent = bad ? text : waiting.textContent; })) {
+        refresh();
+      }
+    }
+  }
+  if (isProposal) {
+    document.addEventListener("renewed", follow);
+    follow();
+  }
 
   // The page of a file proposes a wider type in the address.
   const asked = new URLSearchParams(location.search);
@@ -231,7 +270,7 @@
     form.requestSubmit();
   }
 
-  if (asked.has("series") && !series()) {
+  if (!isProposal && asked.has("series") && !series()) {
     member(relation, "kind").value = relation.dataset.proposed;
     needsCheck();
     form.requestSubmit();

@@ -258,12 +258,39 @@ function chooseForSameName(words) {
   }));
 }
 
-/** Sends files to an address, followed by their names. */
+/** The folders of files that were dropped. A file that was chosen in a folder has its own path. */
+const folders = new WeakMap();
+const folderOf = (file) => folders.get(file) ?? file.webkitRelativePath.replace(/\/?[^/]*$/, "");
+
+/** The files of what was dropped, also those in folders. */
+async function filesIn(entries) {
+  const files = [];
+  for (const entry of entries) {
+    if (entry.isFile) {
+      const file = await new Promise((found, failed) => entry.file(found, failed));
+      folders.set(file, entry.fullPath.replace(/^\/|\/?[^/]*$/g, ""));
+      files.push(file);
+    } else {
+      const reader = entry.createReader();
+      for (let some; (some = await new Promise((found, failed) => reader.readEntries(found, failed))).length;) {
+        files.push(...await filesIn(some));
+      }
+    }
+  }
+  return files;
+}
+
+/** Sends files to an address, followed by their names. Hidden files of a folder are left out. */
 async function sendFiles(files, address, sender, texts) {
   let sent = 0;
   for (const file of files) {
-    tell(`${file.name} …`);
+    const folder = folderOf(file);
+    if (folder && /(^|\/)\./.test(`${folder}/${file.name}`)) {
+      continue;
+    }
+    tell(`${file.name} …${files.length > 1 ? ` ${files.indexOf(file) + 1}/${files.length}` : ""}`);
     const query = new URLSearchParams(sender ? { sender } : address === "/inbox" ? { new: true } : {});
+    query.set(...folder ? ["folder", folder] : ["unpack", address.startsWith("/inbox")]);
     const place = `${address}/${encodeURIComponent(file.name)}`;
     const check = await request(`${place}?${query}`, { method: "POST" });
     query.set("same", check.status === 200 ? await chooseForSameName(await check.json()) : "ask");
@@ -301,7 +328,7 @@ window.addEventListener("pageshow", showSenders);
 document.addEventListener("change", ({ target }) => {
   if (target.id === "dataset") {
     showSenders();
-  } else if (target.id === "chosen") {
+  } else if (target.id === "chosen" || target.id === "chosen-folder") {
     upload(target.files);
     target.value = ""; // the same file may be chosen again
   } else if (target.dataset.put) {
@@ -316,7 +343,12 @@ for (const kind of ["dragover", "dragleave", "drop"]) {
       event.preventDefault();
       drop.classList.toggle("over", kind === "dragover");
       if (kind === "drop") {
-        upload(event.dataTransfer.files);
+        const entries = [...event.dataTransfer.items].map((item) => item.webkitGetAsEntry());
+        if (entries.some((entry) => entry?.isDirectory)) {
+          filesIn(entries.filter(Boolean)).then(upload, (error) => tell(`${drop.dataset.failed} ${error.message}`, true));
+        } else {
+          upload(event.dataTransfer.files);
+        }
       }
     }
   });

@@ -8,12 +8,14 @@ import io.landfall.bot.file.FileStates;
 import io.landfall.bot.file.WaitEnd;
 import io.landfall.bot.upload.InboxFolder;
 import io.landfall.bot.web.PageChanges;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.FileArrived;
 import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the files that no longer wait, and those that are back. The job has no event for either. */
 public final class WaitingFiles {
@@ -67,9 +69,10 @@ public final class WaitingFiles {
         if (state.hasNoDataset()) {
             String[] path = file.name().split("/", 2);
             return path.length == 2
-                    && !database.inTransaction(
-                                    transaction -> files.generations(transaction, FileRef.idOf(path[0], path[1])))
-                            .isEmpty();
+                    && Stream.concat(Stream.of(path[0]), datasets.inFolder(path[0]).stream())
+                            .anyMatch(dataset -> !database.inTransaction(transaction ->
+                                            files.generations(transaction, FileRef.idOf(dataset, path[1])))
+                                    .isEmpty());
         }
         return state.waitsFor()
                         .map(Message::english)
@@ -92,9 +95,14 @@ public final class WaitingFiles {
         }
         // Until its contract is accepted, a file is not in the folder of its dataset, but where its sender put it.
         return inbox.lacks(file.dataset() + "/" + file.name())
-                && (!state.needsContract()
-                        || inbox.lacksInEveryFolder(
-                                file.name(), folder -> datasets.named(folder).isPresent()));
+                && (!state.needsContract() || inbox.lacksInEveryFolder(file.name(), this::isOfOneDataset));
+    }
+
+    private boolean isOfOneDataset(String folder) {
+        return datasets.named(folder).isPresent()
+                && datasets.contract(folder)
+                        .filter(DatasetContract::sharesFolder)
+                        .isEmpty();
     }
 
     private void change(Transaction transaction, FileState checked, Optional<WaitEnd> end) {

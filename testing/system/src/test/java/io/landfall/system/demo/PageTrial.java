@@ -57,7 +57,7 @@ final class PageTrial {
         browser.await("main a.main").click();
         browser.await(".sample td", name + " 1");
         browser.screenshot("proposal-" + language);
-        browser.await("button.main").click();
+        browser.await("#accept button").click();
 
         browser.await("tr.partly a", name).click();
         browser.await("main a[href^='/rejects/']").click();

@@ -1,0 +1,14 @@
+@import io.landfall.bot.contracts.EditorForm
+@import io.landfall.bot.text.Texts
+@import io.landfall.contract.dataset.Column
+@import io.landfall.contract.edit.Attribute
+@param Texts texts
+@param EditorForm form
+<fieldset class="card" data-set="sums">
+  <legend><b>${form.label(Attribute.SUMS)}.</b> ${texts.get("editor.sums")}</legend>
+  <p class="switches">
+    @for(Column column : form.columns())
+      <label hidden="${!form.isNumber(column)}"><input type="checkbox" value="${column.name()}" checked="${form.values().contract().overview().sums().contains(column.name())}"><bdi>${column.title()}</bdi></label>
+    @endfor
+  </p>
+</fieldset>
