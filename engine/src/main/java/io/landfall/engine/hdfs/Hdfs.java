@@ -43,11 +43,11 @@ public final class Hdfs implements ContractFiles {
     private final FileSystem files;
     private final Renaming renaming;
 
-    private interface Renaming {
+    interface Renaming {
         void rename(Path from, Path to, Rename mode) throws IOException;
     }
 
-    private Hdfs(String root, FileSystem files, Renaming renaming) {
+    Hdfs(String root, FileSystem files, Renaming renaming) {
         this.root = root;
         this.files = files;
         this.renaming = renaming;

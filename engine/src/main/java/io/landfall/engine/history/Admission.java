@@ -1,5 +1,7 @@
 package io.landfall.engine.history;
 
+import io.landfall.contract.internal.history.Doubt;
+import java.util.Comparator;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
@@ -24,6 +26,7 @@ final class Admission {
     private final Repetitions repetitions;
     private final Overlaps overlaps;
     private final Doubts doubts;
+    private final UnpairedRows unpaired;
 
     Admission(Rules rules, VersionRows rows, Displacement displacement, Succession succession) {
         this.rules = rules;
@@ -33,21 +36,54 @@ final class Admission {
         this.repetitions = new Repetitions(rules, rows);
         this.overlaps = new Overlaps(rules, rows, displacement, succession);
         this.doubts = new Doubts(rules, rows, displacement);
+        this.unpaired = new UnpairedRows(rules, rows);
     }
 
     /** Decides about a waiting version. */
     void admit(Pending pending, String id, Map<Topic, Answer> lasting) throws IOException {
         succession.clearPath(pending, pending.get(id));
         Case open = tryOut(pending, id);
-        Optional<Answer> known = lastingAnswer(open, lasting);
+        Optional<Pending> known = answeredUnasked(pending, open, lasting);
         if (known.isPresent()) {
-            pending.merge(doubts.answered(pending, open, known.get()));
+            pending.merge(known.get());
         } else if (open.waits()) {
             doubt(pending, open);
         } else {
             pending.merge(open.trial());
             Doubts.note(pending, id, open.findings());
         }
+    }
+
+    /** A fork in which a lasting answer is carried out, unless that might double a corrected row. */
+    private Optional<Pending> answeredUnasked(Pending pending, Case open, Map<Topic, Answer> lasting) throws IOException {
+        Optional<Answer> answer = lastingAnswer(open, lasting);
+        if (answer.isEmpty()) {
+            return Optional.empty();
+        }
+        Pending fork = answered(pending, open, answer.get());
+        return answer.get() == Answer.UPDATE && doubts.mayCountTwice(fork, open) > 0 ? Optional.empty() : Optional.of(fork);
+    }
+
+    /** A fork in which an answer is carried out, for its effect and for its commit. */
+    private Pending answered(Pending pending, Case open, Answer answer) throws IOException {
+        if (open.topic() != Topic.FOREIGN || answer != Answer.STORE) {
+            return doubts.answered(pending, open, answer);
+        }
+        // Foreign rows are for the owner to accept. What else speaks against the version is a question of its own.
+        Pending fork = pending.fork();
+        open.findings().stream()
+                .sorted(Comparator.comparingLong(Finding::rows))
+                .forEach(finding -> fork.put(Links.add(fork.get(open.id()), finding.other(), answer, finding.rows())));
+        admit(fork, open.id(), Map.of());
+        return fork;
+    }
+
+    private Doubt ask(Pending pending, Case open) throws IOException {
+        Map<Answer, Pending> forks = new LinkedHashMap<>();
+        for (Answer answer : open.answers()) {
+            forks.put(answer, answered(pending, open, answer));
+        }
+        return doubts.ask(pending, open, forks);
     }
 
     /** A lasting answer neither touches foreign rows nor lets an older file end newer rows. */
@@ -147,9 +183,9 @@ final class Admission {
             admit(pending, id, lasting);
         } else if (status == Status.ACCEPTED) {
             Case open = standing(pending, id);
-            Optional<Answer> known = lastingAnswer(open, lasting);
+            Optional<Pending> known = answeredUnasked(pending, open, lasting);
             if (known.isPresent()) {
-                pending.merge(doubts.answered(pending, open, known.get()));
+                pending.merge(known.get());
             } else {
                 doubt(pending, open);
             }
@@ -159,7 +195,7 @@ final class Admission {
     private void doubt(Pending pending, Case open) throws IOException {
         Version version = pending.get(open.id());
         pending.put(version.with(version.decision()
-                .doubting(open.findings().isEmpty() ? Optional.empty() : Optional.of(doubts.ask(pending, open)))));
+                .doubting(open.findings().isEmpty() ? Optional.empty() : Optional.of(ask(pending, open)))));
     }
 
     void reply(Pending pending, Step.Reply reply) throws IOException, ImpossibleStepException {
@@ -180,15 +216,10 @@ final class Admission {
         if (open.findings().isEmpty()
                 || !open.answers().contains(answer)
                 || (!reply.question().isEmpty()
-                        && !doubts.ask(pending, open).question().id().equals(reply.question()))) {
+                        && !ask(pending, open).question().id().equals(reply.question()))) {
             review(pending, id, Map.of());
-        } else if (open.topic() == Topic.FOREIGN) {
-            open.findings()
-                    .forEach(finding ->
-                            pending.put(Links.add(pending.get(id), finding.other(), Answer.STORE, finding.rows())));
-            admit(pending, id, Map.of());
         } else {
-            pending.merge(doubts.answered(pending, open, answer));
+            pending.merge(answered(pending, open, answer));
         }
     }
 
@@ -220,6 +251,7 @@ final class Admission {
             } else if (Links.between(pending.get(id), other).isPresent()) {
                 pending.put(Links.widen(pending.get(id), other, finding.rows()));
                 pending.put(Links.widen(pending.get(other.id()), pending.get(id), finding.rows()));
+                unpaired.accept(pending, id, other.id());
             } else if (pending.counts(other) && pending.counts(pending.get(id))) {
                 doubts.keepBoth(pending, id, other, Answer.ADD);
             }

@@ -91,7 +91,7 @@ final class Displacement {
             Predicate<Version> wanted =
                     other -> displacesByRow(version, other) && (winsRow(version, other) ? losers.test(other) : own);
             for (Shared shared :
-                    rows.find(version, rules.pairs(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
+                    rows.find(version, rules.updates(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
                 Version other = pending.get(shared.other());
                 losses.add(
                         winsRow(version, other)

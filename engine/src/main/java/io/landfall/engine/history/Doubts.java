@@ -31,12 +31,14 @@ final class Doubts {
     private final VersionRows rows;
     private final Displacement displacement;
     private final Effects effects;
+    private final UnpairedRows unpaired;
 
     Doubts(Rules rules, VersionRows rows, Displacement displacement) {
         this.rules = rules;
         this.rows = rows;
         this.displacement = displacement;
         this.effects = new Effects(rules, rows);
+        this.unpaired = new UnpairedRows(rules, rows);
     }
 
     /**
@@ -94,48 +96,81 @@ final class Doubts {
         }
     }
 
-    Doubt ask(Pending pending, Case open) throws IOException {
+    /** Takes a fork for each answer, in which that is carried out. */
+    Doubt ask(Pending pending, Case open, Map<Answer, Pending> forks) throws IOException {
         Map<Answer, Effect> tried = new LinkedHashMap<>();
-        for (Answer answer : open.answers()) {
-            tried.put(answer, effects.of(pending, answered(pending, open, answer)));
+        for (Map.Entry<Answer, Pending> fork : forks.entrySet()) {
+            tried.put(fork.getKey(), effects.of(pending, fork.getValue()));
         }
         String hash =
                 Sha256.hex(Json.bytes(List.of(open.others(), tried.values()))).substring(0, SCOPE_DIGITS);
-        List<Answer> advised = open.findings().stream()
-                .filter(finding -> open.answers().contains(finding.recommended()))
-                .map(Finding::recommended)
-                .distinct()
-                .toList();
-        Answer advice = advised.size() == 1
-                ? advised.get(0)
-                : open.findings().stream()
-                        .filter(Finding::excludesUpdate)
-                        .map(Finding::recommended)
-                        .findFirst()
-                        .orElse(Answer.UPDATE);
+        Answer advice = advice(open);
         Effect update = tried.get(Answer.UPDATE);
         if (Objects.equals(update, tried.get(Answer.ADD))
                 || (advice != Answer.UPDATE && Objects.equals(update, tried.get(Answer.REPLACE)))) {
             tried.remove(Answer.UPDATE);
         }
-        Answer recommended = tried.containsKey(advice) ? advice : Answer.ADD;
+        Pending updated = forks.get(Answer.UPDATE);
+        long doubled = updated != null && (advice == Answer.UPDATE || tried.containsKey(Answer.UPDATE))
+                ? mayCountTwice(updated, open)
+                : 0;
+        Answer recommended = advice == Answer.UPDATE && doubled > 0
+                ? Answer.REFUSE
+                : tried.containsKey(advice) ? advice : Answer.ADD;
         List<Doubt.Option> options = tried.entrySet().stream()
                 .map(each -> new Doubt.Option(each.getKey(), each.getValue()))
                 .sorted(Comparator.comparing(option -> option.answer() != recommended))
                 .toList();
-        Doubt doubt =
-                new Doubt(open.topic(), open.id() + "." + hash, text(open), open.others(), open.isForeign(), options);
+        Pending stored = forks.get(Answer.STORE);
+        boolean asksMore = stored != null && stored.get(open.id()).status() == Status.WAITING;
+        Doubt doubt = new Doubt(
+                open.topic(),
+                open.id() + "." + hash,
+                text(open, doubled, asksMore),
+                open.others(),
+                open.isForeign(),
+                options);
         Version version = pending.get(open.id());
         return rules.hasSeries() || version.status() != Status.WAITING
                 ? doubt
                 : ReleasedChoices.of(doubt, version, open.findings(), rows);
     }
 
-    private static Message text(Case open) {
+    private static Answer advice(Case open) {
+        List<Answer> advised = open.findings().stream()
+                .filter(finding -> open.answers().contains(finding.recommended()))
+                .map(Finding::recommended)
+                .distinct()
+                .toList();
+        return advised.size() == 1
+                ? advised.get(0)
+                : open.findings().stream()
+                        .filter(Finding::excludesUpdate)
+                        .map(Finding::recommended)
+                        .findFirst()
+                        .orElse(Answer.UPDATE);
+    }
+
+    /** How many corrected rows an update may have missed, in a fork that has it. */
+    long mayCountTwice(Pending updated, Case open) throws IOException {
+        long count = 0;
+        for (String other : open.others()) {
+            count += unpaired.between(updated, open.id(), other);
+        }
+        return count;
+    }
+
+    private static Message text(Case open, long doubled, boolean asksMore) {
         List<Message> reasons = new ArrayList<>(
                 open.findings().stream().limit(MAX_REASONS).map(Finding::text).toList());
         if (open.findings().size() > MAX_REASONS) {
             reasons.add(Message.of("doubt.more").with("count", open.findings().size() - MAX_REASONS));
+        }
+        if (doubled > 0) {
+            reasons.add(Message.of("doubt.unpaired").with("rows", doubled));
+        }
+        if (asksMore) {
+            reasons.add(Message.of("doubt.asks-more"));
         }
         return Message.of("doubt.question").with("reasons", Message.all(reasons));
     }
@@ -163,6 +198,9 @@ final class Doubts {
             }
         }
         if (answer == Answer.UPDATE) {
+            for (String other : open.others()) {
+                unpaired.accept(fork, open.id(), other);
+            }
             updateEndedRows(fork, open.id());
         }
         Version version = fork.get(open.id());
@@ -199,7 +237,7 @@ final class Doubts {
             displacement.set(fork, other.id(), Status.ACCEPTED, "");
         }
         long shared = Math.max(
-                rows.compare(version, other, rules.pairs()).mine().size(),
+                rows.compare(version, other, answer == Answer.UPDATE ? rules.updates() : rules.pairs()).mine().size(),
                 rows.compare(version, other, VersionRows.By.VALUES).mine().size());
         displacement.put(fork, Links.add(fork.get(id), fork.get(other.id()), answer, shared));
     }
@@ -210,21 +248,16 @@ final class Doubts {
         if (rules.displacesByTime()) {
             return;
         }
-        Version linked = version;
         Predicate<Version> wanted = other -> !other.id().equals(id)
                 && !fork.ended(other.id()).isEmpty()
                 && rules.shareKeys(version, other)
                 && Links.between(version, other).isEmpty();
         for (VersionRows.Shared shared :
-                rows.find(version, rules.pairs(), other -> fork.accepted(other).filter(wanted), Integer.MAX_VALUE)) {
+                rows.find(version, rules.updates(), other -> fork.accepted(other).filter(wanted), Integer.MAX_VALUE)) {
             if (shared.theirs().minus(fork.ended(shared.other())).isEmpty()) {
-                linked = Links.add(
-                        linked,
-                        fork.get(shared.other()),
-                        Answer.UPDATE,
-                        shared.mine().size());
+                fork.put(Links.add(fork.get(id), fork.get(shared.other()), Answer.UPDATE, shared.mine().size()));
+                unpaired.accept(fork, id, shared.other());
             }
         }
-        fork.put(linked);
     }
 }

@@ -91,14 +91,17 @@ final class Overlaps {
         return removed > 1 && removed > 2 * rows.within(later, before).size();
     }
 
-    /** Without a key an update ends only equal rows, so an item with other figures would count twice. */
+    /** Without a key an update recognises no item that a file lists twice. */
     private Optional<Answer> otherItems(Version later, Version earlier, boolean asksLater) throws IOException {
         long kept = succession.kept(later, earlier);
         if (!Succession.isClearlyFewer(kept, earlier.stored().rows())) {
             return Optional.empty();
         }
+        if (rules.key().isEmpty() && kept == 0) {
+            return Optional.of(Answer.ADD);
+        }
         if (!rules.key().isEmpty()
-                || kept == rows.compare(later, earlier, rules.pairs()).theirs().size()) {
+                || kept == rows.compare(later, earlier, rules.updates()).theirs().size()) {
             return Optional.of(Answer.UPDATE);
         }
         return Optional.of(asksLater && 2 * kept > earlier.stored().rows() ? Answer.REPLACE : Answer.REFUSE);

@@ -1,5 +1,7 @@
 package io.landfall.engine.history;
 
+import io.landfall.contract.internal.history.Decision.Status;
+import java.util.ArrayList;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.RowSet;
@@ -26,10 +28,12 @@ final class Repetitions {
 
     private final Rules rules;
     private final VersionRows rows;
+    private final UnpairedRows unpaired;
 
     Repetitions(Rules rules, VersionRows rows) {
         this.rules = rules;
         this.rows = rows;
+        this.unpaired = new UnpairedRows(rules, rows);
     }
 
     /**
@@ -72,7 +76,24 @@ final class Repetitions {
                 }
             }
         }
+        beyondUpdates(pending, version).forEach(finding -> found.putIfAbsent(finding.other().id(), finding));
         return List.copyOf(found.values());
+    }
+
+    /** Without a key, what an answer "update" did not concern: further rows with other figures, and rows without a pair. */
+    private List<Finding> beyondUpdates(Pending pending, Version version) throws IOException {
+        if (!rules.key().isEmpty()
+                || (version.decision().links().isEmpty() && !pending.mayBeLinked(version.decision().line()))) {
+            return List.of();
+        }
+        List<Finding> found = new ArrayList<>();
+        for (Version other : pending.all(each -> each.status() == Status.ACCEPTED && isUpdated(version, each))) {
+            judge(pending, version, rows.compare(version, other, rules.updates()), false).ifPresent(found::add);
+            if (unpaired.areOpen(pending, version, other)) {
+                found.add(Finding.of(Topic.OVERLAP, other, 0, rules.weight(), Answer.UPDATE));
+            }
+        }
+        return found;
     }
 
     private static long withMostKeys(Pending pending, Version version, List<Shared> others) {

@@ -164,6 +164,11 @@ public final class Rules {
         return key.isEmpty() ? VersionRows.By.VALUES : VersionRows.By.KEY;
     }
 
+    /** The pairs in which one row may count in place of the other. */
+    VersionRows.By updates() {
+        return key.isEmpty() ? VersionRows.By.LABELS : VersionRows.By.KEY;
+    }
+
     boolean skipsCopies() {
         return contract.arrival().duplicates() == ArrivalRules.Duplicates.SKIP;
     }

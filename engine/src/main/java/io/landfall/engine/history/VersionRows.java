@@ -20,7 +20,9 @@ public interface VersionRows {
         /** The key, with the row's year if that is its scope. A row that lacks a part of it has no pair. */
         KEY,
         /** All values. Of equal rows that one version has n times and the other m times, the first min(n, m) are pairs. */
-        VALUES
+        VALUES,
+        /** All values but the figures, if no two rows of either version have the same. Otherwise as {@link #VALUES}. */
+        LABELS
     }
 
     /**

@@ -30,9 +30,11 @@ class SeriesCasesTest {
         data.lasting.put(Doubt.Topic.OVERLAP, Answer.UPDATE);
         data.put("a.csv", "a,1,1", "b,2,2", "c,3,3");
         data.put("b.csv", "a,4,4", "b,5,5", "c,6,6");
-        assertThat(data.advice(data.put("c.csv", "a,7,7", "b,8,8"))).isEqualTo(Answer.REPLACE);
-        assertThat(data.advice(data.put("b.csv", "a,9,9", "d,9,9"))).isEqualTo(Answer.REFUSE);
+        assertThat(data.advice(data.put("c.csv", "a,7,7", "b,8,8", "b,9,9"))).isEqualTo(Answer.REPLACE);
+        assertThat(data.advice(data.put("d.csv", "a,9,9", "d,9,9"))).isEqualTo(Answer.REFUSE);
         assertThat(data.counting()).containsExactly("a,4,4", "b,5,5", "c,6,6");
+        data.put("e.csv", "a,7,7", "b,8,8");
+        assertThat(data.counting()).containsExactly("a,7,7", "b,8,8", "c,6,6");
     }
 
     @Test

@@ -1,5 +1,9 @@
 package io.landfall.engine.history;
 
+import java.lang.reflect.InvocationTargetException;
+import io.landfall.engine.hdfs.MissingBlocks;
+import io.landfall.contract.sender.Senders;
+import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
@@ -37,6 +41,8 @@ final class SmallDataset {
     /** What the last change asked of the stored rows. */
     final List<String> calls = new ArrayList<>();
 
+    final MissingBlocks blocks;
+
     Instant clock = Instant.parse("2026-06-01T00:00:00Z");
     private final Path root;
     private final StoredTables tables;
@@ -49,6 +55,7 @@ final class SmallDataset {
     SmallDataset(Path root, String header, String... properties) throws IOException {
         this.root = root;
         this.tables = new StoredTables(root);
+        this.blocks = new MissingBlocks(tables.hdfs());
         this.header = header;
         String yaml = """
                 apiVersion: v3.1.0
@@ -81,7 +88,8 @@ final class SmallDataset {
 
     /** Returns the id of the version that the path then holds. */
     String put(String name, String... rows) throws Exception {
-        Version version = store(name, "", List.of(rows));
+        Senders senders = rules.contract().senders();
+        Version version = store(name, senders.ofPath(name).map(senders::idOf).orElse(""), List.of(rows));
         commit(new Step.Arrive(version, lasting));
         return state.place(version.path()).orElseThrow().version();
     }
@@ -116,21 +124,47 @@ final class SmallDataset {
         Files.writeString(Objects.requireNonNull(parts.get(id)), "damaged");
     }
 
-    void commit(Step step) throws Exception {
-        StoredVersionRows rows = new StoredVersionRows(tables.hdfs(), rules);
+    void loseBlock(String id) {
+        blocks.lose(Objects.requireNonNull(parts.get(id)).getFileName().toString());
+    }
+
+    Change withdraw(String name) throws Exception {
+        return commit(new Step.Withdraw(FileRef.idOf("sales", name)));
+    }
+
+    void delete(String name) throws Exception {
+        commit(new Step.Presence(FileRef.idOf("sales", name), true));
+    }
+
+    void expire() throws Exception {
+        commit(new Step.Expire(clock.plusSeconds(1)));
+    }
+
+    Change commit(Step step) throws Exception {
+        Change.Kind kind = step instanceof Step.Expire ? Change.Kind.EXPIRY : Change.Kind.ARRIVAL;
+        StoredVersionRows rows = new StoredVersionRows(blocks.hdfs(), rules);
         rows.know(state.versions());
         calls.clear();
         VersionRows watched = (VersionRows) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {VersionRows.class}, (proxy, method, arguments) -> {
                     calls.add(method.getName());
-                    return method.invoke(rows, arguments);
+                    try {
+                        return method.invoke(rows, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw Objects.requireNonNull(e.getCause());
+                    }
                 });
-        state.apply(new Decide(rules, watched)
-                .change(state, new Change.Cause(Change.Kind.ARRIVAL, "", clock, "", Message.NONE, 0), List.of(step)));
+        Change change = new Decide(rules, watched)
+                .change(state, new Change.Cause(kind, "", clock, "", Message.NONE, 0), List.of(step));
+        state.apply(change);
+        return change;
     }
 
+    /** Gives an answer that is offered, and checks that it has the effect that was shown. */
     void answer(String id, Doubt.Answer answer) throws Exception {
-        commit(new Step.Reply(id, doubt(id).question().id(), answer));
+        Doubt doubt = doubt(id);
+        Change change = commit(new Step.Reply(id, doubt.question().id(), answer));
+        assertThat(doubt.options()).contains(new Doubt.Option(answer, change.effect()));
     }
 
     Doubt doubt(String id) {

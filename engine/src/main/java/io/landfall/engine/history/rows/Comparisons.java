@@ -51,7 +51,7 @@ final class Comparisons {
             }
         }
         List<Version> ordered = blocks.byPart(open);
-        List<Shared> fresh = ordered.isEmpty() ? List.of() : compare(version, ordered, by);
+        List<Shared> fresh = ordered.isEmpty() ? List.of() : by == By.LABELS ? byLabels(version, ordered) : compare(version, ordered, by);
         for (int i = 0; i < ordered.size(); i++) {
             Version other = ordered.get(i);
             Shared shared = fresh.get(i);
@@ -107,6 +107,24 @@ final class Comparisons {
                     !mine.intersect(dated).isEmpty()));
         }
         return all;
+    }
+
+    private List<Shared> byLabels(Version version, List<Version> others) throws IOException {
+        List<Shared> all = new ArrayList<>(of(version, others, By.VALUES));
+        boolean identify = join.repeated(labels(version), true).rows().isEmpty();
+        for (int i = 0; identify && i < others.size(); i++) {
+            if (join.repeated(labels(others.get(i)), true).rows().isEmpty()) {
+                Paired paired = join.pair(labels(version), labels(others.get(i)), true);
+                RowSet mine = paired.mine().rows();
+                all.set(i, new Shared(others.get(i).id(), mine, paired.theirs().rows(), all.get(i).equal(),
+                        shape.pairsShareTime(By.LABELS) && !mine.intersect(dated(version)).isEmpty()));
+            }
+        }
+        return all;
+    }
+
+    private Side labels(Version version) {
+        return side(version, RowSet.ALL, block -> shape.hashes(block, By.LABELS));
     }
 
     private List<Paired> equal(Version version, List<Version> others, List<RowSet> theirs) throws IOException {

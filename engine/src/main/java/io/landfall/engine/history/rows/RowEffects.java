@@ -131,7 +131,7 @@ final class RowEffects {
         }
         boolean hasKey = !shape.rules().key().isEmpty();
         if (hasKey || shape.labelsIdentify()) {
-            Function<Block, RowHashes> identity = block -> hasKey ? shape.hashes(block, By.KEY) : shape.labels(block);
+            Function<Block, RowHashes> identity = block -> shape.hashes(block, hasKey ? By.KEY : By.LABELS);
             Paired changed = join.pair(old.side(identity), now.side(identity), true);
             BitSet unequal = (BitSet) now.open.clone();
             now.open.and(changed.theirs().bits());

@@ -82,7 +82,7 @@ public final class RowShape {
     }
 
     /** What a row is about: its values without the figures, and without the time of a snapshot. */
-    RowHashes labels(Block block) {
+    private RowHashes labels(Block block) {
         return contract.sql().isPresent() && !block.names().containsAll(labels)
                 ? hashes(block, By.VALUES)
                 : hashes(block, labels);
@@ -110,12 +110,17 @@ public final class RowShape {
 
     /** Whether the rows of a pair have the same time. */
     boolean pairsShareTime(By by) {
-        return time.isPresent() && (by == By.KEY ? rules.key() : compared).contains(time.get());
+        List<String> columns = switch (by) {
+            case KEY -> rules.key();
+            case VALUES -> compared;
+            case LABELS -> labels;
+        };
+        return time.filter(columns::contains).isPresent();
     }
 
     /** Where keys hold for a year and rows have no time, the dates of the versions give the years. */
     boolean mayPair(Version one, Version other, By by) {
-        return by == By.VALUES
+        return by != By.KEY
                 || (!rules.key().isEmpty()
                         && (!isKeyPerYear()
                                 || time.isPresent()
@@ -155,8 +160,11 @@ public final class RowShape {
     }
 
     RowHashes hashes(Block block, By by) {
-        RowHashes hashes = new RowHashes(block.size());
-        return by == By.KEY ? addKey(block, hashes) : addValues(block, hashes, false);
+        return switch (by) {
+            case KEY -> addKey(block, new RowHashes(block.size()));
+            case VALUES -> addValues(block, new RowHashes(block.size()), false);
+            case LABELS -> labels(block);
+        };
     }
 
     RowHashes hashes(Block block, List<String> columns) {

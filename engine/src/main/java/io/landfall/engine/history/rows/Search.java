@@ -114,7 +114,9 @@ final class Search {
         }
         List<Version> open = all.of(version, others);
         open.sort(Listed.LATEST_FIRST);
-        sample(version, open);
+        if (by == By.VALUES) {
+ sample(version, open);
+}
         found = new ArrayList<>();
         for (int from = 0; from < open.size() && found.size() < limit; ) {
             int to = from + Math.min(open.size() - from, limit - found.size());
@@ -158,7 +160,7 @@ final class Search {
         }
     }
 
-    /** An answer must end the same rows from either side, which a sample does not ensure. */
+    /** An answer holds for all rows that two versions share, which a sample does not find. */
     private static boolean maySample(Version version) {
         return version.stored().rows() > MAX_UNSAMPLED_ROWS
                 && version.decision().links().isEmpty();
