@@ -14,10 +14,10 @@
         <td><a href="/files/${other.file().key()}" aria-current="${other.file().equals(file.file()) ? "page" : "false"}">${texts.get("version", other.file().generation())}</a>
           @if(i + 1 < generations.size())<small>${other.changes(generations.get(i + 1), texts)}</small>@endif</td>
         <td><span class="state">${other.label(texts)}</span>
-          @for(var kept : other.known().kept().filter(each -> each.hasOriginal()).stream().toList())
+          @for(var kept : other.known().kept().stream().toList())
             !{String address = "/datasets/" + file.file().dataset() + "/versions/" + kept.version().id();}
             <div class="remedies senders">
-              <a class="button senders" href="${address}/original">${texts.get("version.download")}</a>
+              @if(kept.hasOriginal())<a class="button senders" href="${address}/original">${texts.get("version.download")}</a>@endif
               @if(kept.canBeReinstated())<button data-post="${address}/reinstate">${texts.get("version.reinstate")}</button>@endif
             </div>
           @endfor</td>

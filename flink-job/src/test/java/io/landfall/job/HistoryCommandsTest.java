@@ -1,5 +1,12 @@
 package io.landfall.job;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.engine.history.Step;
+import io.landfall.contract.message.Message;
+import java.time.Instant;
+import io.landfall.job.landing.commit.Commits;
 import static io.landfall.job.OfficeDataset.ADDITIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -248,9 +255,6 @@ class HistoryCommandsTest {
         assertThat(sales.last(Kind.ERASURE).versions()).hasSize(1);
         assertThat(sales.rows()).isEqualTo("Brambleworth=30 Underhill=20");
         assertThat(sales.done("proof", "verify", "from", "2020-01-01")).contains("2 rows");
-        assertThat(sales.ask("gone", "reinstate", "fileId", "a.csv", "generation", 1)
-                        .message())
-                .contains("no longer kept");
 
         sales.done("undo", "undo", "change", sales.last(Kind.RESTORATION).number());
         sales.done("early", "janitor");
@@ -261,14 +265,43 @@ class HistoryCommandsTest {
         assertThat(sales.keeps("Underhill")).isFalse();
         assertThat(hdfs.exists("content")).isFalse();
         assertThat(sales.rows()).isEqualTo("Brambleworth=30");
+
+        sales.send("c.csv", "Quillfeather,03-01,10");
+        assertThat(hdfs.ledger().newest("erased", sales.id("c.csv")).orElseThrow().notes())
+                .singleElement()
+                .asString()
+                .contains("as b.csv and erased", "generation 2");
+        assertThat(sales.keeps("Quillfeather")).isFalse();
+        assertThat(sales.done("gone", "reinstate", "fileId", "b.csv", "generation", 2)).contains("send the file again");
+        assertThat(sales.rows()).isEqualTo("Brambleworth=30");
+        sales.send("c.csv", "Quillfeather,03-01,10");
+        assertThat(sales.rows()).isEqualTo("Brambleworth=30 Quillfeather=10");
     }
 
     @Test
-    void showsWhatAContractDoesToTotalsBeforeItIsSavedAndUndoesIt() throws Exception {
-        OfficeDataset sales = dataset("tried", "");
+    void countsAnExpiredFileAgainOnlyWhenItIsReprocessed() throws Exception {
+        OfficeDataset sales = dataset("expired", ADDITIONS);
+        sales.send("a.csv", "A,03-01,10");
+        Commits.of(hdfs).commit("expired", new Change.Cause(Kind.EXPIRY, "", Instant.now(), "", Message.NONE, 0), List.of(new Step.Expire(Instant.MAX)));
+        for (String name : List.of("a.csv", "copy.csv")) {
+            sales.send(name, "A,03-01,10");
+            assertThat(sales.status(name)).isEqualTo(FileStatus.EXPIRED);
+            assertThat(hdfs.ledger().newest("expired", sales.id(name)).map(LedgerEntry::status))
+                    .contains(LedgerEntry.Status.DUPLICATE);
+        }
+        assertThat(sales.rows()).isEmpty();
+
+        sales.done("again", "reprocess", "fileId", "a.csv");
+        assertThat(sales.rows()).isEqualTo("A=10");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SAME_KEY, last", "SERIES, overlapping"})
+    void showsWhatAContractDoesToTotalsBeforeItIsSavedAndUndoesIt(Attribute rule, String value) throws Exception {
+        OfficeDataset sales = dataset("tried-" + value, "");
         sales.send("a.csv", "A,05-01,10", "B,05-02,20", "C,05-03,30");
         sales.send("b.csv", "C,05-03,35", "D,06-01,40", "E,06-02,50");
-        String edit = Json.text(List.of(Edit.of("", Attribute.SAME_KEY, "last")));
+        String edit = Json.text(List.of(Edit.of("", rule, value)));
         assertThat(sales.done("try", "try", "changes", edit)).contains("as soon as you save: 1 row removed", "−30");
         String doubled = "A=10 B=20 C=30 C=35 D=40 E=50";
         assertThat(sales.rows()).isEqualTo(doubled);

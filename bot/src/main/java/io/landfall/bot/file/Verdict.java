@@ -82,18 +82,16 @@ public record Verdict(
             return version.status() != Decision.Status.ERASED;
         }
 
-        /** Whether a person can make it count again. */
+        /** Whether a person can make it count again; of an erased one, its next copy. */
         public boolean canBeReinstated() {
-            return hasOriginal()
-                    && Set.of(FileStatus.REPLACED, FileStatus.LEFT_OUT, FileStatus.WITHDRAWN)
-                            .contains(status);
+            return Set.of(FileStatus.REPLACED, FileStatus.LEFT_OUT, FileStatus.WITHDRAWN).contains(status);
         }
     }
 
     /** A version that is named beside a file. Only the owner may see it. */
-    public record Other(String version, String fileId, String name, boolean erased) {
+    public record Other(String version, String fileId, String name) {
         public static Other of(Version version) {
-            return new Other(version.id(), version.path(), version.name(), version.status() == Decision.Status.ERASED);
+            return new Other(version.id(), version.path(), version.name());
         }
     }
 

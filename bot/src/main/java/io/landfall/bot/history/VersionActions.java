@@ -55,15 +55,14 @@ public final class VersionActions implements WebFeature {
         return datasets.contract(context.pathParam("dataset")).orElseThrow(NotFoundResponse::new);
     }
 
-    private Version kept(Context context) throws IOException {
+    private Version version(Context context) throws IOException {
         return histories
                 .readNewest(contract(context).dataset(), state -> state.version(context.pathParam("id")))
-                .filter(version -> version.status() != Decision.Status.ERASED)
                 .orElseThrow(NotFoundResponse::new);
     }
 
     private void reinstate(Context context) throws IOException, InterruptedException {
-        String[] id = kept(context).id().split("-g", 2);
+        String[] id = version(context).id().split("-g", 2);
         commands.answerForm(
                 context,
                 Verb.REINSTATE
@@ -76,7 +75,10 @@ public final class VersionActions implements WebFeature {
     private void download(Context context) throws IOException, InterruptedException {
         commands.permit(
                 context, Role.SENDER, "download " + context.pathParam("dataset") + "/" + context.pathParam("id"));
-        Version version = kept(context);
+        Version version = version(context);
+        if (version.status() == Decision.Status.ERASED) {
+            throw new NotFoundResponse();
+        }
         LedgerEntry entry = Objects.requireNonNull(new History(files, context.pathParam("dataset"))
                 .entries(List.of(version))
                 .get(version.id()));

@@ -124,7 +124,7 @@ public final class Decide {
 
     private void take(Pending pending, Step step, Change.Cause cause) throws IOException, ImpossibleStepException {
         if (step instanceof Step.Arrive arrive) {
-            sightings.arrive(pending, arrive.version(), arrive.lasting());
+            sightings.arrive(pending, arrive);
         } else if (step instanceof Step.Repeat repeat) {
             sightings.repeat(pending, repeat);
         } else if (step instanceof Step.Reread reread) {
@@ -151,7 +151,12 @@ public final class Decide {
         } else if (step instanceof Step.Replace replace) {
             interventions.replace(pending, kept(pending, replace.version()), kept(pending, replace.other()));
         } else if (step instanceof Step.Restore restore) {
-            interventions.restore(pending, kept(pending, restore.version()));
+            Optional<Version> erased = pending.find(restore.version()).filter(old -> old.status() == Status.ERASED);
+            if (erased.isPresent()) {
+                pending.put(Links.allowCopy(erased.get()));
+            } else {
+                interventions.restore(pending, kept(pending, restore.version()));
+            }
         } else if (step instanceof Step.Withdraw withdraw) {
             interventions.withdraw(pending, withdraw.path());
         } else if (step instanceof Step.Undo undo) {

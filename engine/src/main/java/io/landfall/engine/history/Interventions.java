@@ -168,6 +168,7 @@ final class Interventions {
         if (version.status() != Status.WITHDRAWN) {
             throw new ImpossibleStepException(Message.of("doubt.not-withdrawn").with("file", version.name()));
         }
-        displacement.set(pending, version.id(), Status.ERASED, "");
+        displacement.put(
+                pending, version.with(version.decision().to(Status.ERASED, "").linked(version.decision().line(), List.of())));
     }
 }

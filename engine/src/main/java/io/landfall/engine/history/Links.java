@@ -27,6 +27,15 @@ final class Links {
         return between(one, other).filter(link -> link.answer() == answer).isPresent();
     }
 
+    /** Lets the bytes of an erased version count if they come again. */
+    static Version allowCopy(Version erased) {
+        return allowsCopy(erased) ? erased : add(erased, erased, Doubt.Answer.ADD, 0);
+    }
+
+    static boolean allowsCopy(Version version) {
+        return version.status() == Decision.Status.ERASED && is(Doubt.Answer.ADD, version, version);
+    }
+
     /** Whether a person has accepted so many foreign or late rows. */
     static boolean accepts(Version version, Version other, long rows) {
         return from(version, other).anyMatch(link -> link.answer() == Doubt.Answer.STORE && link.rows() >= rows);

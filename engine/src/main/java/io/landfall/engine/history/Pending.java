@@ -141,6 +141,11 @@ final class Pending {
                 state.versionsWith(sha256), sha256, version -> version.stored().sha256());
     }
 
+    /** Those that had expired before this change. */
+    List<Version> expiredWithBytes(String sha256) {
+        return state.expiredWith(sha256);
+    }
+
     private List<Version> lookUp(List<Version> committed, String key, Function<Version, String> keyOf) {
         if (parent == null && versions.isEmpty()) {
             return committed;

@@ -32,6 +32,7 @@ final class Sightings {
             return Optional.empty();
         }
         return candidates.stream()
+                .filter(version -> !Links.allowsCopy(version))
                 .filter(version -> isSame(pending, rules, seen, version))
                 .max(Comparator.comparing(
                                 (Version version) -> holds(pending, seen.file().fileId(), version))
@@ -41,8 +42,14 @@ final class Sightings {
                         .thenComparing(version -> version.stored().sealedAt()));
     }
 
-    /** Where copies count, any number of versions may have these bytes, and only those of the file's path matter. */
     static List<Version> repeatable(Pending pending, Rules rules, FileRef file, String sha256) {
+        List<Version> expired = pending.expiredWithBytes(sha256);
+        List<Version> kept = keptWith(pending, rules, file, sha256);
+        return expired.isEmpty() ? kept : Stream.concat(kept.stream(), expired.stream()).toList();
+    }
+
+    /** Where copies count, any number of versions may have these bytes, and only those of the file's path matter. */
+    private static List<Version> keptWith(Pending pending, Rules rules, FileRef file, String sha256) {
         if (rules.skipsCopies()) {
             return pending.withBytes(sha256);
         }
@@ -101,7 +108,8 @@ final class Sightings {
                 .isPresent();
     }
 
-    void arrive(Pending pending, Version version, Map<Doubt.Topic, Doubt.Answer> lasting) throws IOException {
+    void arrive(Pending pending, Step.Arrive step) throws IOException {
+        Version version = step.version();
         Version.Stored stored = version.stored();
         Optional<Version> known = known(
                 pending,
@@ -111,7 +119,8 @@ final class Sightings {
                         stored.sha256(),
                         stored.variant(),
                         version.sender(),
-                        version.facts().date()));
+                        version.facts().date()))
+                .filter(same -> !(step.isOrdered() && same.status() == Status.EXPIRED));
         if (known.isPresent()) {
             repeat(
                     pending,
@@ -137,7 +146,7 @@ final class Sightings {
             return;
         }
         see(pending, stored.file(), stored.unit(), version.id());
-        admission.admit(pending, version.id(), lasting);
+        admission.admit(pending, version.id(), step.lasting());
     }
 
     void repeat(Pending pending, Step.Repeat seen) throws IOException {

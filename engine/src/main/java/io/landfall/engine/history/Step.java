@@ -14,8 +14,14 @@ public sealed interface Step {
      * A file was read and stored. It may still turn out to be a known version.
      *
      * @param lasting the answers that hold from now on for its sender or folder
+     * @param isOrdered whether a person had it processed again, so that it counts even if its rows had expired
      */
-    record Arrive(Version version, Map<Doubt.Topic, Doubt.Answer> lasting) implements Step {}
+    record Arrive(Version version, Map<Doubt.Topic, Doubt.Answer> lasting, boolean isOrdered) implements Step {
+        /** A file that came by itself. */
+        public Arrive(Version version, Map<Doubt.Topic, Doubt.Answer> lasting) {
+            this(version, lasting, false);
+        }
+    }
 
     /** A file has the bytes of a known version, so it was not read. */
     record Repeat(FileRef file, String unit, Instant modified, String version) implements Step {}
@@ -42,7 +48,7 @@ public sealed interface Step {
     /** A version counts in place of another. */
     record Replace(String version, String other) implements Step {}
 
-    /** A kept version counts again, in place of its edit or replacement. */
+    /** A kept version counts again, in place of its edit or replacement. Of an erased one, the next copy will. */
     record Restore(String version) implements Step {}
 
     /** Ends all versions of the path with this file id. */

@@ -65,10 +65,7 @@ public enum Remedy {
                         : hasRejects ? List.of(CONFIRM, CORRECT_ROWS, WITHDRAW) : List.of(CONFIRM, WITHDRAW);
             case COUNTS -> ofCounting(file, hasRejects);
             case FAILED -> ofFailed(file);
-            case COPY_OF_WITHDRAWN ->
-                file.other().filter(other -> !other.erased()).isPresent()
-                        ? List.of(REINSTATE, WITHDRAW)
-                        : List.of(WITHDRAW);
+            case COPY_OF_WITHDRAWN -> file.other().isPresent() ? List.of(REINSTATE, WITHDRAW) : List.of(WITHDRAW);
             case COPY, RENAMED, REPLACED, LEFT_OUT, WITHDRAWN, EXPIRED, CORRECTION -> List.of();
         };
     }

@@ -76,7 +76,7 @@ public record Change(
     public boolean canBeUndone() {
         return switch (cause.kind()) {
             case ARRIVAL, ANSWER, CORRECTION, REPROCESSING, WITHDRAWAL, RESTORATION, UNDO, REVIEW ->
-                !versions.isEmpty();
+                versions.stream().anyMatch(version -> version.status() != Decision.Status.ERASED);
             case CONTRACT -> true;
             case EXPIRY, ERASURE, ADOPTION, RECOVERY, FOLDER -> false;
         };

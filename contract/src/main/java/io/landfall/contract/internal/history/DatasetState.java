@@ -17,6 +17,10 @@ import java.util.stream.Stream;
 public final class DatasetState {
     private final Map<String, Version> versions = new LinkedHashMap<>();
     private final Map<String, Place> places = new LinkedHashMap<>();
+    /** By their hashes. At most one for each path: an expired version is known only while a path holds it. */
+    private final Map<String, List<Version>> expired = new LinkedHashMap<>();
+
+    private final Map<String, String> expiredHashes = new HashMap<>();
     private final Map<String, RowSet> ended = new HashMap<>();
     private final Map<String, RowSet> lost = new HashMap<>();
     private final Map<String, List<String>> byPath = new HashMap<>();
@@ -43,6 +47,13 @@ public final class DatasetState {
             keep(ended, rows.version(), ended(rows.version()).plus(rows.ended()).minus(rows.revived()));
             keep(lost, rows.version(), lost(rows.version()).plus(rows.lost()));
         }
+        if (change.cause().kind() == Change.Kind.EXPIRY) {
+            // Not as soon as a file is gone, since it may be on its way to another name.
+            expired().stream()
+                    .map(Version::id)
+                    .filter(id -> placesOf(id).stream().allMatch(Place::gone))
+                    .forEach(this::forgetExpired);
+        }
         change.places().forEach(this::put);
         change.versions().forEach(this::put);
         number = change.number();
@@ -66,11 +77,15 @@ public final class DatasetState {
         if (!place.version().isEmpty()) {
             list(pathsByVersion, place.version(), path);
         }
+        if (old != null && !pathsByVersion.containsKey(old.version())) {
+            forgetExpired(old.version());
+        }
     }
 
     private void put(Version version) {
         String id = version.id();
         Version old = versions.put(id, version);
+        forgetExpired(id);
         if (old != null) {
             unlist(byPath, old.path(), id);
             unlist(byContent, old.stored().sha256(), id);
@@ -94,19 +109,29 @@ public final class DatasetState {
         lost.remove(version.id());
         if (version.stored().file().wasCollected()) {
             placesOf(version.id()).forEach(place -> places.remove(place.file().fileId()));
+            pathsByVersion.remove(version.id());
+        } else if (pathsByVersion.containsKey(version.id())) {
+            expiredHashes.put(version.id(), version.stored().sha256());
+            list(expired, version.stored().sha256(), version);
         }
-        pathsByVersion.remove(version.id());
     }
 
-    private static void list(Map<String, List<String>> index, String key, String id) {
+    private void forgetExpired(String id) {
+        String hash = expiredHashes.remove(id);
+        if (hash != null) {
+            expiredWith(hash).stream().filter(version -> version.id().equals(id)).forEach(version -> unlist(expired, hash, version));
+        }
+    }
+
+    private static <T> void list(Map<String, List<T>> index, String key, T id) {
         index.merge(
                 key,
                 List.of(id),
                 (known, more) -> Stream.concat(known.stream(), more.stream()).toList());
     }
 
-    private static void unlist(Map<String, List<String>> index, String key, String id) {
-        List<String> rest = index.getOrDefault(key, List.of()).stream()
+    private static <T> void unlist(Map<String, List<T>> index, String key, T id) {
+        List<T> rest = index.getOrDefault(key, List.of()).stream()
                 .filter(other -> !other.equals(id))
                 .toList();
         if (rest.isEmpty()) {
@@ -133,6 +158,16 @@ public final class DatasetState {
     /** The versions with these bytes. */
     public List<Version> versionsWith(String sha256) {
         return all(byContent.getOrDefault(sha256, List.of()));
+    }
+
+    /** The versions whose rows have expired while their files may still be in the folder. They are not among its {@link #versions}. */
+    public List<Version> expired() {
+        return expired.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Those of the {@link #expired} versions that have these bytes. */
+    public List<Version> expiredWith(String sha256) {
+        return expired.getOrDefault(sha256, List.of());
     }
 
     /** The versions that wait or are amber with a doubt. */

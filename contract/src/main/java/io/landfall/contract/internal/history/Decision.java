@@ -34,7 +34,7 @@ public record Decision(Status status, String successor, String line, List<Link> 
         WITHDRAWN,
         /** It was withdrawn, and nothing but its hash is left. */
         ERASED,
-        /** It is older than the contract keeps rows. The state forgets it. */
+        /** It is older than the contract keeps rows. The state knows its bytes only while a path holds them. */
         EXPIRED
     }
 

@@ -55,7 +55,7 @@ public final class Snapshots {
     public static byte[] bytes(DatasetState state) throws IOException {
         List<Version> versions = List.copyOf(state.versions());
         List<Place> places = List.copyOf(state.places());
-        Change.Cause cause = new Change.Cause(Change.Kind.ADOPTION, "", Instant.EPOCH, "", Message.NONE, 0);
+        List<Version> expired = state.expired();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(bytes)) {
             for (int from = 0; from <= Math.max(versions.size(), places.size()); from += ITEMS_PER_LINE) {
@@ -65,20 +65,23 @@ public final class Snapshots {
                                 !state.ended(id).isEmpty() || !state.lost(id).isEmpty())
                         .map(id -> new Change.Rows(id, state.ended(id), RowSet.NONE, state.lost(id)))
                         .toList();
-                out.write(Json.bytes(new Change(
-                        state.number(),
-                        cause,
-                        state.contract(),
-                        List.of(),
-                        piece(versions, from),
-                        List.of(),
-                        rows,
-                        piece(places, from),
-                        Effect.NONE)));
-                out.write('\n');
+                write(out, state, piece(versions, from), rows, piece(places, from));
+            }
+            // After all places, since only a place keeps an expired version known.
+            for (int from = 0; from < expired.size(); from += ITEMS_PER_LINE) {
+                write(out, state, piece(expired, from), List.of(), List.of());
             }
         }
         return bytes.toByteArray();
+    }
+
+    private static void write(
+            OutputStream out, DatasetState state, List<Version> versions, List<Change.Rows> rows, List<Place> places)
+            throws IOException {
+        Change.Cause cause = new Change.Cause(Change.Kind.ADOPTION, "", Instant.EPOCH, "", Message.NONE, 0);
+        out.write(Json.bytes(new Change(
+                state.number(), cause, state.contract(), List.of(), versions, List.of(), rows, places, Effect.NONE)));
+        out.write('\n');
     }
 
     private static <T> List<T> piece(List<T> all, int from) {

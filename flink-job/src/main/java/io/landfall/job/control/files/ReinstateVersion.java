@@ -21,7 +21,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code reinstate}: lets a version that is kept count again, in place of its edit or replacement. */
+/** {@code reinstate}: lets a version that is kept count again, in place of its edit or replacement. Of an erased one, it lets the next copy count. */
 public final class ReinstateVersion implements Handler {
     private final JobContracts contracts;
     private final KnownFiles files;
@@ -52,6 +52,7 @@ public final class ReinstateVersion implements Handler {
                 switch (now.status()) {
                     case ACCEPTED -> Message.of("command.reinstate.done").with("file", now.name());
                     case WAITING -> Message.of("command.reinstate.waits").with("file", now.name());
+                    case ERASED -> Message.of("command.reinstate.erased").with("file", now.name());
                     default -> Message.of("command.reinstate.replaced").with("file", now.name());
                 },
                 committed);

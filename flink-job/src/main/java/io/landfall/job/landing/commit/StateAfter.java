@@ -84,6 +84,14 @@ final class StateAfter {
                         .findFirst());
     }
 
+    /** The expired version whose bytes an entry has brought again. */
+    Optional<Version> expired(LedgerEntry entry) {
+        Optional<String> held = place(entry.file().fileId()).map(Place::version);
+        return state.expiredWith(entry.sha256()).stream()
+                .filter(version -> held.equals(Optional.of(version.id())))
+                .findFirst();
+    }
+
     private Stream<Version> withBytes(LedgerEntry entry) {
         return state.versionsWith(entry.sha256()).stream().map(version -> versions.getOrDefault(version.id(), version));
     }

@@ -60,7 +60,7 @@ final class UnitSteps {
         }
         arriving.values().stream()
                 .sorted(under.rules().order())
-                .forEach(version -> steps.addAll(arrive(version, answers)));
+                .forEach(version -> steps.addAll(arrive(version, answers, false)));
         for (LedgerEntry entry : entries) {
             entry.duplicateOf().ifPresent(key -> {
                 Optional<Version> known = arriving.containsKey(key) ? known(arriving.get(key)) : repeated(entry, key);
@@ -147,11 +147,11 @@ final class UnitSteps {
                         version.facts().date()));
     }
 
-    private List<Step> arrive(Version version, LastingAnswers answers) {
+    private List<Step> arrive(Version version, LastingAnswers answers, boolean isOrdered) {
         return known(version)
                 .filter(known -> KnownContent.returns(state, version.stored().file(), known))
                 .map(known -> List.of(new Step.Reread(known.id(), version), putBack(known, version)))
-                .orElseGet(() -> List.of(new Step.Arrive(version, lasting(answers, version))));
+                .orElseGet(() -> List.of(new Step.Arrive(version, lasting(answers, version), isOrdered)));
     }
 
     static Step putBack(Version known, Version fresh) {
@@ -171,7 +171,7 @@ final class UnitSteps {
         }
         Version fresh = version(entry);
         List<Step> steps =
-                new ArrayList<>(known.isPresent() ? again.steps(state, known.get(), fresh) : arrive(fresh, answers));
+                new ArrayList<>(known.isPresent() ? again.steps(state, known.get(), fresh) : arrive(fresh, answers, true));
         Change change = under.change(state, cause, steps);
         StateAfter after = new StateAfter(state, change);
         if (steps.addAll(after.storedIn(entry)

@@ -110,6 +110,7 @@ final class Verdicts {
     private LedgerEntry repeated(LedgerEntry entry) throws IOException {
         Optional<Version> known = after.held(entry.file().fileId())
                 .filter(held -> held.stored().sha256().equals(entry.sha256()))
+                .or(() -> after.expired(entry))
                 .or(() -> after.of(entry));
         if (known.isEmpty()) {
             return entry.status() == Status.DUPLICATE
@@ -138,12 +139,20 @@ final class Verdicts {
                             question(version, version.decision().doubt().orElseThrow())))
                     .build();
         }
-        String name = version.stored().file().name();
         return copy.duplicateOf(version.stored().file().key())
-                .codedNotes(List.of(
-                        StateAfter.isAccepted(version)
-                                ? Message.of("note.same-content").with("file", name)
-                                : Message.of("note.same-content-uncounted").with("file", name)))
+                .codedNotes(List.of(sameContent(version)))
                 .build();
+    }
+
+    private static Message sameContent(Version version) {
+        String name = version.stored().file().name();
+        if (version.status() == Decision.Status.ERASED) {
+            return Message.of("note.same-content-erased")
+                    .with("file", name)
+                    .with("generation", version.stored().file().generation());
+        }
+        return StateAfter.isAccepted(version)
+                ? Message.of("note.same-content").with("file", name)
+                : Message.of("note.same-content-uncounted").with("file", name);
     }
 }
