@@ -1,5 +1,6 @@
 package io.landfall.engine.history;
 
+import java.util.function.Predicate;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision.Status;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
  */
 public final class Decide {
     private final Rules rules;
+    private final VersionRows rows;
     private final Displacement displacement;
     private final Succession succession;
     private final Admission admission;
@@ -32,6 +34,7 @@ public final class Decide {
 
     public Decide(Rules rules, VersionRows rows) {
         this.rules = rules;
+        this.rows = rows;
         this.displacement = new Displacement(rules, rows);
         this.succession = new Succession(rules, rows, displacement);
         this.admission = new Admission(rules, rows, displacement, succession);
@@ -61,6 +64,35 @@ public final class Decide {
     /** The next change. Arrivals of one unit should come in the {@linkplain Rules#order order} of their versions. */
     public Change change(DatasetState state, Change.Cause cause, List<? extends Step> steps)
             throws IOException, ImpossibleStepException {
+        rows.takeAsLost(notAwaited(state, cause, steps));
+        try {
+            return decide(state, cause, steps);
+        } finally {
+            rows.takeAsLost(any -> false);
+        }
+    }
+
+    /**
+     * What comes by itself waits for a missing block, unless it replaces those very rows. What people and the janitor order never
+     * waits, or they could not end the wait.
+     */
+    private static Predicate<Version.Stored> notAwaited(DatasetState state, Change.Cause cause, List<? extends Step> steps) {
+        Set<Version.Stored> replaced = new HashSet<>();
+        boolean waits = cause.kind() == Change.Kind.ADOPTION;
+        for (Step step : steps) {
+            if (step instanceof Step.Reread reread) {
+                state.version(reread.id()).map(Version::stored).ifPresent(replaced::add);
+            }
+            waits |= step instanceof Step.Arrive
+                    || step instanceof Step.Repeat
+                    || step instanceof Step.Reread
+                    || (step instanceof Step.Review && cause.kind() == Change.Kind.REVIEW);
+        }
+        return waits ? replaced::contains : any -> true;
+    }
+
+    private Change decide(DatasetState state, Change.Cause cause, List<? extends Step> steps)
+            throws IOException, ImpossibleStepException {
         Pending before = new Pending(state);
         Pending pending = before.fork();
         for (Step step : steps) {
@@ -71,7 +103,7 @@ public final class Decide {
                 .map(pending::get)
                 .filter(version -> !state.version(version.id()).equals(Optional.of(version)))
                 .toList();
-        List<Change.Rows> rows = pending.touched().stream()
+        List<Change.Rows> single = pending.touched().stream()
                 .filter(id -> !pending.ended(id).equals(state.ended(id))
                         || !pending.lost(id).equals(state.lost(id)))
                 .map(id -> new Change.Rows(
@@ -89,7 +121,7 @@ public final class Decide {
                 versions.stream()
                         .flatMap(version -> state.version(version.id()).stream())
                         .toList(),
-                rows,
+                single,
                 pending.touchedPlaces().stream()
                         .filter(place -> !state.place(place.file().fileId()).equals(Optional.of(place)))
                         .toList(),

@@ -1,5 +1,7 @@
 package io.landfall.engine.history;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.RowSet;
@@ -39,21 +41,51 @@ final class Displacement {
     /** Stores a version whose status, rows or links have changed. */
     void put(Pending pending, Version version) throws IOException {
         Optional<Version> old = pending.accepted(version.id());
-        List<Loss> freed = old.isPresent() ? caused(pending, old.get()) : List.of();
+        Set<String> freed = new LinkedHashSet<>();
+        if (old.isPresent()) {
+            caused(pending, old.get()).forEach(loss -> freed.add(loss.loser().id()));
+            if (version.status() != Status.ACCEPTED || !version.stored().equals(old.get().stored())) {
+                uncertainLosers(pending, old.get()).forEach(loser -> freed.add(loser.id()));
+            }
+        }
         pending.put(version);
         if (version.status() == Status.ACCEPTED) {
             update(pending, version, pending::counts);
+            if (old.isEmpty()) {
+                doubtIfDamaged(pending, version);
+            }
         } else {
             pending.end(version, RowSet.NONE);
         }
-        for (Version loser : freed.stream().map(Loss::loser).distinct().toList()) {
-            recalculate(pending, loser);
+        for (String loser : freed) {
+            recalculate(pending, pending.get(loser));
+        }
+    }
+
+    /** The versions whose rows one may displace although {@link #caused} has not found it, since either could not be read. */
+    List<Version> uncertainLosers(Pending pending, Version version) {
+        if (!rows.isDamaged(version) && rows.unreadable(version).isEmpty()) {
+            return List.of();
+        }
+        return pending.all(other -> other.status() == Status.ACCEPTED
+                && !other.id().equals(version.id())
+                && !pending.ended(other.id()).isEmpty()
+                && (rows.isDamaged(version) || rows.isDamaged(other)));
+    }
+
+    private void doubtIfDamaged(Pending pending, Version version) {
+        if (rows.isDamaged(version)) {
+            Doubts.note(pending, version.id(), List.of(Finding.uncompared(version)));
         }
     }
 
     /** Finds the ended rows of an accepted version anew. */
     void recalculate(Pending pending, Version version) throws IOException {
+        boolean hadEndedRows = !pending.ended(version.id()).isEmpty();
         update(pending, version, loser -> false);
+        if (hadEndedRows) {
+            doubtIfDamaged(pending, version);
+        }
     }
 
     private void update(Pending pending, Version version, Predicate<Version> losers) throws IOException {

@@ -53,7 +53,10 @@ final class Effects {
     /** The total of snapshots is that of each sender's last date. */
     private Effect withLastDates(Effect effect, Pending before, Pending fork) throws IOException {
         List<Effect.Slice> slices = new ArrayList<>();
+        boolean inexact = effect.inexact();
         for (Effect.Slice slice : effect.slices()) {
+            Effect ofLast = rows.effect(last(before, slice), last(fork, slice));
+            inexact |= ofLast.inexact();
             slices.add(new Effect.Slice(
                     slice.sender(),
                     slice.month(),
@@ -61,9 +64,9 @@ final class Effects {
                     slice.added(),
                     slice.changed(),
                     slice.removed(),
-                    rows.effect(last(before, slice), last(fork, slice)).totals()));
+                    ofLast.totals()));
         }
-        return new Effect(slices);
+        return new Effect(slices, inexact);
     }
 
     private List<Selection> last(Pending pending, Effect.Slice slice) {

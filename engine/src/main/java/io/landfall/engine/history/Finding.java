@@ -36,6 +36,10 @@ record Finding(Doubt.Topic topic, Version other, long rows, Weight weight, Doubt
         return new Finding(topic, other, rows, weight, recommended, text);
     }
 
+    static Finding uncompared(Version damaged) {
+        return of(Doubt.Topic.UNCOMPARED, damaged, 0, Weight.AMBER, Doubt.Answer.STORE);
+    }
+
     private static Message named(Version version) {
         return version.facts()
                 .span()

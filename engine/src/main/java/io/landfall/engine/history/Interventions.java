@@ -1,5 +1,6 @@
 package io.landfall.engine.history;
 
+import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Place;
@@ -160,7 +161,20 @@ final class Interventions {
                 displacement
                         .caused(pending, version)
                         .forEach(loss -> pending.lose(loss.loser().id(), loss.rows()));
+                for (Version loser : displacement.uncertainLosers(pending, version)) {
+                    keepEnded(pending, loser);
+                }
             }
+        }
+    }
+
+    /** Loses the ended rows of a version that nothing displaces any more. */
+    private void keepEnded(Pending pending, Version version) throws IOException {
+        Pending fork = pending.fork();
+        displacement.recalculate(fork, version);
+        RowSet ended = pending.ended(version.id());
+        if (!fork.ended(version.id()).equals(ended)) {
+            pending.lose(version.id(), ended.equals(RowSet.ALL) ? ended : ended.minus(fork.ended(version.id())));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.engine.history;
 
+import java.util.stream.Stream;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.Span;
@@ -140,9 +141,12 @@ final class Overlaps {
         return found;
     }
 
-    /** The counting versions that the comparisons so far could not read. */
+    /** The counting versions that the comparisons so far could not read; the version itself if it is doubted for that. */
     List<Finding> uncompared(Pending pending, Version version) {
-        return rows.unreadable(version).stream()
+        Stream<Version> own = version.decision().doubt().stream()
+                .filter(doubt -> doubt.others().contains(version.id()) && rows.isDamaged(version))
+                .map(any -> version);
+        return Stream.concat(own, rows.unreadable(version).stream().filter(other -> !other.id().equals(version.id())))
                 .flatMap(damaged ->
                         pending
                                 .find(damaged.id())
@@ -151,8 +155,8 @@ final class Overlaps {
                                         .equals(damaged.stored().file()))
                                 .stream())
                 .filter(other ->
-                        pending.counts(other) && !other.id().equals(version.id()) && !Links.accepts(version, other, 0))
-                .map(other -> Finding.of(Topic.UNCOMPARED, other, 0, Weight.AMBER, Answer.STORE))
+                        pending.counts(other) && !Links.accepts(version, other, 0))
+                .map(Finding::uncompared)
                 .toList();
     }
 

@@ -60,7 +60,7 @@ public sealed interface Step {
     /** A path has left the folder, or is back. */
     record Presence(String path, boolean gone) implements Step {}
 
-    /** Ends the versions that were sealed before a time. Their parts must still be readable. */
+    /** Ends the versions that were sealed before a time. Their parts must not be removed yet. */
     record Expire(Instant before) implements Step {}
 
     /** The rows and bytes of a withdrawn version are about to be removed. */

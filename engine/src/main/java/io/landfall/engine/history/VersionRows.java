@@ -1,5 +1,6 @@
 package io.landfall.engine.history;
 
+import java.util.function.Predicate;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Span;
@@ -50,6 +51,12 @@ public interface VersionRows {
 
     /** The versions that could not be read when one was compared with them, as they were then. */
     List<Version> unreadable(Version version);
+
+    /** Whether the rows of a version were needed, and could not be read. */
+    boolean isDamaged(Version version);
+
+    /** Until the next call, a missing block of these rows is damage. For other rows it is an exception, since DataNodes return. */
+    void takeAsLost(Predicate<Version.Stored> rows);
 
     /** The rows whose time is in a span. */
     RowSet within(Version version, Span span) throws IOException;

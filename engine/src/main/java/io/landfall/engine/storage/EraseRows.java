@@ -1,5 +1,6 @@
 package io.landfall.engine.storage;
 
+import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
@@ -38,6 +39,10 @@ public final class EraseRows {
         for (Part.Kind kind : Part.Kind.values()) {
             for (Part part : entry.parts(kind)) {
                 if (!hdfs.exists(part.path())) {
+                    continue;
+                }
+                if (!UnitRef.isOfMany(entry.unit())) {
+                    hdfs.delete(part.path()); // unread, since it may be damaged
                     continue;
                 }
                 FooterRows rows =

@@ -12,8 +12,9 @@ import java.util.Optional;
  * What a change does to the rows that count, and to their totals. A row that ends and begins with equal values is not listed.
  *
  * @param slices by sender and month, without those in which nothing changes
+ * @param inexact whether some of the rows could not be read. Their amounts are missing, and none of them is listed as changed.
  */
-public record Effect(List<Slice> slices) {
+public record Effect(List<Slice> slices, boolean inexact) {
     public static final Effect NONE = new Effect(List.of());
 
     private static final int MAX_SHOWN_TOTALS = 3;
@@ -21,6 +22,11 @@ public record Effect(List<Slice> slices) {
     /** Copies the list. */
     public Effect {
         slices = List.copyOf(slices);
+    }
+
+    /** An exact one. */
+    public Effect(List<Slice> slices) {
+        this(slices, false);
     }
 
     /**
@@ -102,6 +108,9 @@ public record Effect(List<Slice> slices) {
             words.add(Message.of("effect.removed").with("rows", removed()));
         }
         totals().stream().limit(MAX_SHOWN_TOTALS).map(Difference::inWords).forEach(words::add);
+        if (inexact) {
+            words.add(Message.of("effect.inexact"));
+        }
         return words.isEmpty()
                 ? Message.of("effect.none")
                 : Message.of("effect.all").with("parts", words);

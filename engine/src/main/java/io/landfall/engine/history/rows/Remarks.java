@@ -38,8 +38,9 @@ final class Remarks {
     }
 
     List<Version> unreadable(Version version) {
-        return List.copyOf(
-                unreadable.getOrDefault(version.stored().file(), Map.of()).values());
+        return unreadable.getOrDefault(version.stored().file(), Map.of()).values().stream()
+                .filter(other -> blocks.damage(other.stored()).isPresent())
+                .toList();
     }
 
     /** The file of another sender is not named. */

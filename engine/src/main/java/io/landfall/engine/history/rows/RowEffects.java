@@ -69,7 +69,7 @@ final class RowEffects {
                             + bytes(beginning)
                             + BYTES_PER_RECORD * effect.slices().size());
         }
-        return effect;
+        return new Effect(effect.slices(), damaged > 0);
     }
 
     private List<Subject> subjects(List<Selection> selections) {

@@ -1,5 +1,9 @@
 package io.landfall.engine.history.rows;
 
+import org.apache.hadoop.hdfs.BlockMissingException;
+import java.util.function.Predicate;
+import java.util.HashSet;
+import java.util.Set;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.history.Version.Stored;
@@ -37,6 +41,11 @@ final class StoredBlocks {
     private final Map<String, String> damage = new HashMap<>();
     private final Recent<String, Map<String, List<Part>>> units;
     private final Recent<String, Map<String, List<Block>>> decoded;
+    /** The keys of the damage that is a missing block, and the parts that have one. Each attempt to read such a part takes seconds. */
+    private final Set<String> lost = new HashSet<>();
+
+    private final Map<String, BlockMissingException> lostParts = new HashMap<>();
+    private Predicate<Stored> mayBeLost = any -> false;
 
     StoredBlocks(Hdfs hdfs, RowShape shape, long memory) {
         this.hdfs = hdfs;
@@ -74,6 +83,22 @@ final class StoredBlocks {
     /** Damaged parts may have been restored. */
     void retry() {
         damage.clear();
+    }
+
+    /** Takes a missing block of some rows as damage, and no longer those of others. */
+    void takeAsLost(Predicate<Stored> rows) {
+        damage.keySet().removeAll(lost);
+        lost.clear();
+        lostParts.clear();
+        mayBeLost = rows;
+    }
+
+    private void giveUp(Stored stored, IOException failure) throws IOException {
+        if (!(failure instanceof BlockMissingException) || !mayBeLost.test(stored)) {
+            throw failure;
+        }
+        lost.add(stored.file().key());
+        damage.put(stored.file().key(), String.valueOf(failure.getMessage()));
     }
 
     /** Why the rows of a generation could not be read. */
@@ -135,14 +160,22 @@ final class StoredBlocks {
         if (stored.rows() == 0 || damage(stored).isPresent()) {
             return;
         }
-        try {
-            for (Part part : parts(stored)) {
+        for (Part part : parts(stored)) {
+            try {
+                BlockMissingException known = lostParts.get(part.path());
+                if (known != null) {
+                    giveUp(stored, known);
+                    return;
+                }
                 each(part, stored.file().key(), consumer);
+            } catch (DamagedPartException e) {
+                damage.put(stored.file().key(), String.valueOf(e.getMessage()));
+                return;
+            } catch (UncheckedIOException e) {
+                giveUp(stored, Objects.requireNonNull(e.getCause()));
+                lostParts.put(part.path(), (BlockMissingException) e.getCause());
+                return;
             }
-        } catch (DamagedPartException e) {
-            damage.put(stored.file().key(), String.valueOf(e.getMessage()));
-        } catch (UncheckedIOException e) {
-            throw Objects.requireNonNull(e.getCause());
         }
     }
 
@@ -179,6 +212,9 @@ final class StoredBlocks {
             parts = parts == null ? partsOf(unit).getOrDefault(key, List.of()) : parts;
         } catch (UncheckedIOException e) {
             damage.put(key, String.valueOf(e.getMessage()));
+            return List.of();
+        } catch (BlockMissingException e) {
+            giveUp(stored, e);
             return List.of();
         }
         if (parts.stream().mapToLong(Part::rows).sum() != stored.rows()) {

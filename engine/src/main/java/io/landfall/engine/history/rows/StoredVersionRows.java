@@ -1,5 +1,6 @@
 package io.landfall.engine.history.rows;
 
+import java.util.function.Predicate;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;
@@ -124,6 +125,16 @@ public final class StoredVersionRows implements VersionRows {
     @Override
     public List<Version> unreadable(Version version) {
         return remarks.unreadable(version);
+    }
+
+    @Override
+    public boolean isDamaged(Version version) {
+        return blocks.damage(version.stored()).isPresent();
+    }
+
+    @Override
+    public void takeAsLost(Predicate<Version.Stored> rows) {
+        blocks.takeAsLost(rows);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.landfall.job.control.janitor;
 
+import org.apache.hadoop.hdfs.BlockMissingException;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.json.Json;
@@ -27,6 +30,8 @@ import java.util.Map;
 
 /** Removes what was kept of withdrawn files, when their time is over. The versions that were brought back meanwhile stay. */
 final class EraseWithdrawn {
+    private static final Logger LOG = LoggerFactory.getLogger(EraseWithdrawn.class);
+
     private final Hdfs hdfs;
     private final Commits commits;
     private final FileHistory history;
@@ -58,7 +63,12 @@ final class EraseWithdrawn {
                     .toList();
             for (Withdrawal withdrawal : open) {
                 if (withdrawal.at().isBefore(before)) {
-                    erase(withdrawal, recent, now, sweep);
+                    try {
+                        erase(withdrawal, recent, now, sweep);
+                    } catch (BlockMissingException e) {
+                        // The block has other files too, and may return. The rest of the sweep goes on.
+                        LOG.warn("the next sweep tries again to erase {}: {}", withdrawal.file().key(), e.getMessage());
+                    }
                 }
             }
         }

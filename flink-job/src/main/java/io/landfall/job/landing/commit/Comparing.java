@@ -77,7 +77,7 @@ record Comparing(Rules rules, StoredVersionRows rows, Decide decide) {
                 TotalRules.of(contract).zone());
     }
 
-    /** The step that brings a state under this contract. A version whose entry is damaged keeps its facts. */
+    /** The step that brings a state under this contract. A version whose entry or rows can't be read keeps its facts. */
     Step recompare(Hdfs hdfs, DatasetState state) throws IOException {
         Map<String, Map<String, Version>> byUnit = state.versions().stream()
                 .filter(version -> version.status() != Decision.Status.ERASED)
@@ -90,7 +90,7 @@ record Comparing(Rules rules, StoredVersionRows rows, Decide decide) {
                     Entries.unlessDamaged(hdfs, new UnitRef(contract().dataset(), unit.getKey()))) {
                 Version version = unit.getValue().get(entry.file().key());
                 if (version != null) {
-                    Version.Facts facts = facts(entry);
+                    Version.Facts facts = factsUnlessLost(entry, version);
                     if (!facts.equals(version.facts())) {
                         changed.put(version.id(), facts);
                     }
@@ -98,5 +98,16 @@ record Comparing(Rules rules, StoredVersionRows rows, Decide decide) {
             }
         }
         return new Step.Recompare(changed);
+    }
+
+    /** A new contract comes before every other change, so it must not wait for the block of a file that is to be withdrawn. */
+    private Version.Facts factsUnlessLost(LedgerEntry entry, Version version) throws IOException {
+        rows.takeAsLost(version.stored()::equals);
+        try {
+            Version.Facts facts = facts(entry);
+            return rows.isDamaged(version) ? version.facts() : facts;
+        } finally {
+            rows.takeAsLost(any -> false);
+        }
     }
 }

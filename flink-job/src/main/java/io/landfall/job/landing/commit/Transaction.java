@@ -1,5 +1,8 @@
 package io.landfall.job.landing.commit;
 
+import org.apache.hadoop.hdfs.BlockMissingException;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.StageEvent;
@@ -32,6 +35,8 @@ import java.util.stream.Collectors;
 
 /** One use of a dataset's history under its lock: a change, and those that must come before and after it. */
 final class Transaction {
+    private static final Logger LOG = LoggerFactory.getLogger(Transaction.class);
+
     /** So many waiting files are asked anew after a change. The others are when someone answers. */
     private static final int MAX_VAIN_REVIEWS = 50;
 
@@ -258,10 +263,14 @@ final class Transaction {
             if (waiting.isEmpty()) {
                 return false;
             }
-            Change change = under.change(
-                    state,
-                    Committed.cause(Change.Kind.REVIEW, Instant.now()),
-                    List.of(new Step.Review(id, UnitSteps.lasting(LastingAnswers.read(hdfs, dataset), waiting.get()))));
+            Step review = new Step.Review(id, UnitSteps.lasting(LastingAnswers.read(hdfs, dataset), waiting.get()));
+            Change change;
+            try {
+                change = under.change(state, Committed.cause(Change.Kind.REVIEW, Instant.now()), List.of(review));
+            } catch (BlockMissingException e) {
+                LOG.warn("the version {} of {} is asked anew when someone answers: {}", id, dataset, e.getMessage());
+                return true;
+            }
             if (isEmpty(change) || write(change, List.of()).isPresent()) {
                 return waiting(state, id).isPresent();
             }

@@ -1,0 +1,99 @@
+package io.landfall.engine.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.FileStatus;
+import org.apache.hadoop.hdfs.BlockMissingException;
+import org.junit.jupiter.api.BeforeEach;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The stored rows of a file are damaged, or their block is lost. */
+@SuppressWarnings("NullAway.Init") // updatesARow() sets the fields
+class UnreadableRowsTest {
+    private SmallDataset data;
+    private String first;
+    private String update;
+
+    @BeforeEach
+    void updatesARow(@TempDir Path root) throws Exception {
+        data = new SmallDataset(root, "id,amount", "series: overlapping");
+        first = data.put("a.csv", "1,1", "2,2");
+        update = data.put("b.csv", "2,5", "3,3");
+    }
+
+    private void spoil(String id, boolean losesBlock) throws Exception {
+        if (losesBlock) {
+            data.loseBlock(id);
+        } else {
+            data.damage(id);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWithdrawalBringsBackWhatTheFileHadUpdated(boolean losesBlock) throws Exception {
+        spoil(update, losesBlock);
+        Effect effect = data.withdraw("b.csv").effect();
+
+        assertThat(data.counting()).containsExactly("1,1", "2,2");
+        assertThat(effect.removed() - effect.added()).isEqualTo(1);
+        assertThat(effect.inWords().english()).contains("not exact");
+        data.commit(new Step.Erase(update));
+        assertThat(data.status(data.put("c.csv", "1,7", "3,7"))).isEqualTo(FileStatus.COUNTS);
+        assertThat(data.counting()).containsExactly("1,7", "2,2", "3,7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anExpiryRevivesNothing(boolean losesBlock) throws Exception {
+        data.reprocess(first, "");
+        spoil(update, losesBlock);
+        Effect effect = data.commit(new Step.Expire(data.clock)).effect();
+        data.reprocess(first, "");
+
+        assertThat(data.counting()).containsExactly("1,1");
+        assertThat(effect.inWords().english()).contains("2 rows removed", "not exact");
+    }
+
+    @Test
+    void anArrivalWaitsForABlockUntilItsFileIsProcessedAgain() throws Exception {
+        data.loseBlock(update);
+        assertThatThrownBy(() -> data.put("c.csv", "3,7")).isInstanceOf(BlockMissingException.class);
+        data.reprocess(update, "");
+        data.put("c.csv", "3,7");
+
+        assertThat(data.state.doubted()).isEmpty();
+        assertThat(data.counting()).containsExactly("1,1", "2,5", "3,7");
+    }
+
+    @Test
+    void twoFilesWithoutTheirBlocksAreWithdrawnOneAfterTheOther() throws Exception {
+        data.loseBlock(first);
+        data.loseBlock(update);
+        data.withdraw("b.csv");
+        assertThat(data.status(first)).isEqualTo(FileStatus.AMBER);
+        data.withdraw("a.csv");
+
+        data.put("c.csv", "2,7");
+        assertThat(data.state.doubted()).isEmpty();
+        assertThat(data.counting()).containsExactly("2,7");
+    }
+
+    @Test
+    void rowsThatAWithdrawalCouldNotCompareAreAmber() throws Exception {
+        data.put("c.csv", "2,7");
+        data.loseBlock(update);
+        data.withdraw("c.csv");
+        assertThat(data.status(first)).isEqualTo(FileStatus.AMBER);
+
+        data.blocks.bringBack();
+        data.reprocess(update, "");
+        assertThat(data.state.doubted()).isEmpty();
+        assertThat(data.counting()).containsExactly("1,1", "2,5", "3,3");
+    }
+}
