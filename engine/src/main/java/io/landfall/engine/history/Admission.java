@@ -123,8 +123,29 @@ final class Admission {
         if (!foreign.isEmpty()) {
             return new Case(id, trial, foreign);
         }
-        found.addAll(compare(trial, trial.get(id), pending::counts));
+        for (Finding finding : compare(trial, trial.get(id), pending::counts)) {
+            if (!passOn(trial, trial.get(id), finding)) {
+                found.add(finding);
+            }
+        }
         return new Case(id, trial, found);
+    }
+
+    /** A file that is amber about a version stays so about its edit. Otherwise the same answer would let the other one win. */
+    private static boolean passOn(Pending trial, Version edit, Finding finding) {
+        boolean isOpen = finding.weight() == Finding.Weight.AMBER
+                && !finding.isOnlyAccepted()
+                && finding.other().decision().doubt().stream()
+                        .flatMap(doubt -> doubt.others().stream())
+                        .flatMap(id -> trial.find(id).stream())
+                        .anyMatch(before -> before.decision().line().equals(edit.decision().line()));
+        if (isOpen) {
+            Doubts.note(
+                    trial,
+                    finding.other().id(),
+                    List.of(Finding.of(finding.topic(), edit, finding.rows(), finding.weight(), Answer.UPDATE)));
+        }
+        return isOpen;
     }
 
     private List<Finding> compare(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
@@ -213,13 +234,30 @@ final class Admission {
         Answer answer = reply.answer() == Answer.STORE && !open.findings().isEmpty() && open.topic() == Topic.REPEATS
                 ? Answer.ADD
                 : reply.answer();
-        if (open.findings().isEmpty()
-                || !open.answers().contains(answer)
-                || (!reply.question().isEmpty()
-                        && !ask(pending, open).question().id().equals(reply.question()))) {
-            review(pending, id, Map.of());
-        } else {
+        boolean wasShown = !reply.question().isEmpty();
+        if (waits && wasShown && open.findings().isEmpty()) {
+            acceptAsShown(pending, open, reply);
+        } else if (!open.findings().isEmpty()
+                && open.answers().contains(answer)
+                && (!wasShown || ask(pending, open).question().id().equals(reply.question()))) {
             pending.merge(answered(pending, open, answer));
+        } else if (wasShown) {
+            doubt(pending, open);
+        } else {
+            review(pending, id, Map.of());
+        }
+    }
+
+    /** Nothing speaks against a waiting version any more. It still waits if its answer has shown another effect. */
+    private void acceptAsShown(Pending pending, Case open, Step.Reply reply) throws IOException {
+        Version version = pending.get(open.id());
+        Doubt shown = version.decision().doubt().orElseThrow();
+        Doubt now = doubts.settled(pending, open, shown);
+        Doubt.Option given = new Doubt.Option(reply.answer(), now.options().get(0).effect());
+        if (shown.question().id().equals(reply.question()) && shown.options().contains(given)) {
+            admit(pending, open.id(), Map.of());
+        } else {
+            pending.put(version.with(version.decision().doubting(Optional.of(now))));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.engine.history;
 
+import java.util.Collection;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Doubt.Answer;
@@ -102,8 +103,7 @@ final class Doubts {
         for (Map.Entry<Answer, Pending> fork : forks.entrySet()) {
             tried.put(fork.getKey(), effects.of(pending, fork.getValue()));
         }
-        String hash =
-                Sha256.hex(Json.bytes(List.of(open.others(), tried.values()))).substring(0, SCOPE_DIGITS);
+        String scope = scope(open, tried.values());
         Answer advice = advice(open);
         Effect update = tried.get(Answer.UPDATE);
         if (Objects.equals(update, tried.get(Answer.ADD))
@@ -123,17 +123,28 @@ final class Doubts {
                 .toList();
         Pending stored = forks.get(Answer.STORE);
         boolean asksMore = stored != null && stored.get(open.id()).status() == Status.WAITING;
-        Doubt doubt = new Doubt(
-                open.topic(),
-                open.id() + "." + hash,
-                text(open, doubled, asksMore),
-                open.others(),
-                open.isForeign(),
-                options);
+        Doubt doubt =
+                new Doubt(open.topic(), scope, text(open, doubled, asksMore), open.others(), open.isForeign(), options);
         Version version = pending.get(open.id());
         return rules.hasSeries() || version.status() != Status.WAITING
                 ? doubt
                 : ReleasedChoices.of(doubt, version, open.findings(), rows);
+    }
+
+    /** What is left of the question of a waiting version whose findings are gone. */
+    Doubt settled(Pending pending, Case open, Doubt before) throws IOException {
+        Effect effect = effects.of(pending, open.trial());
+        return new Doubt(
+                before.topic(),
+                scope(open, List.of(effect)),
+                Message.of("doubt.question").with("reasons", Message.of("doubt.settled")),
+                List.of(),
+                before.foreign(),
+                List.of(new Doubt.Option(Answer.STORE, effect), new Doubt.Option(Answer.REFUSE, Effect.NONE)));
+    }
+
+    private static String scope(Case open, Collection<Effect> shown) {
+        return open.id() + "." + Sha256.hex(Json.bytes(List.of(open.others(), shown))).substring(0, SCOPE_DIGITS);
     }
 
     private static Answer advice(Case open) {

@@ -76,6 +76,30 @@ class AnswersTest {
     }
 
     @Test
+    void asksAnewIfTheOtherFileIsGoneAndTheEffectWithIt(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "id,amount", "reading: ask");
+        data.put("a.csv", "1,1", "2,2");
+        String copy = data.put("b.csv", "1,1", "2,5");
+        data.withdraw("a.csv");
+        data.commit(new Step.Reply(copy, data.doubt(copy).question().id(), Answer.REPLACE));
+        assertThat(data.counting()).isEmpty();
+
+        data.answer(copy, Answer.STORE);
+        assertThat(data.counting()).containsExactly("1,1", "2,5");
+    }
+
+    @Test
+    void anOpenDoubtStaysWithItsFileWhenTheOtherIsEdited(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "id,amount", "reading: ask");
+        data.put("a.csv", "1,1", "2,2", "3,3");
+        String update = data.put("b.csv", "3,9", "4,4", "5,5");
+        assertThat(data.status(data.put("a.csv", "1,7", "2,2", "3,3"))).isEqualTo(FileStatus.COUNTS);
+
+        data.answer(update, Answer.UPDATE);
+        assertThat(data.counting()).containsExactly("1,7", "2,2", "3,9", "4,4", "5,5");
+    }
+
+    @Test
     void acceptingForeignRowsShowsThatAnotherQuestionFollows(@TempDir Path root) throws Exception {
         SmallDataset data = new SmallDataset(
                 root, "id,day,amount", "series: {kind: overlapping, date: rows}", "senders: [{name: A}, {name: B}]");

@@ -93,7 +93,6 @@ class UnreadableRowsTest {
 
         data.blocks.bringBack();
         data.reprocess(update, "");
-        assertThat(data.state.doubted()).isEmpty();
         assertThat(data.counting()).containsExactly("1,1", "2,5", "3,3");
     }
 }
