@@ -1,5 +1,6 @@
 package io.landfall.engine.history;
 
+import java.util.Set;
 import java.util.Collection;
 import java.util.List;
 
@@ -16,6 +17,7 @@ final class HistoryModel {
         SNAPSHOTS("{property: landfall.series, value: {kind: snapshots, date: rows}}"),
         OF_1_0("{property: landfall.duplicates, value: skip}"),
         OF_1_1("{property: landfall.reading, value: ask}"),
+        DELIVERY("{property: landfall.reading, value: ask}, {property: landfall.delivery, value: [day]}"),
         LAST_KEY("{property: landfall.publish, value: {sameKey: last}}"),
         FIRST_KEY("{property: landfall.publish, value: {sameKey: first}}");
 
@@ -27,6 +29,11 @@ final class HistoryModel {
 
         boolean hasSeries() {
             return property.contains("landfall.series");
+        }
+
+        /** Whether the owner is asked about repeated rows, or else the key decides. */
+        boolean asksAboutRows() {
+            return hasMonths() && this != LAST_KEY && this != FIRST_KEY;
         }
 
         boolean hasMonths() {
@@ -52,13 +59,17 @@ final class HistoryModel {
         }
     }
 
-    /** The rows of the documents that are not withdrawn, each given by its present content. */
-    static List<Row> rows(Kind kind, Collection<Content> documents) {
+    /**
+     * The rows of the documents that are neither withdrawn nor left out, each given by its present content.
+     *
+     * @param added the documents of which the owner said that all their rows count beside those that they repeat
+     */
+    static List<Row> rows(Kind kind, Collection<Content> documents, Set<Integer> added) {
         return documents.stream()
                 .flatMap(own -> own.rows().stream()
                         .filter(row -> documents.stream()
                                 .noneMatch(
-                                        other -> other.sender().equals(own.sender()) && ends(kind, other, own, row))))
+                                        other -> other.sender().equals(own.sender()) && !added.contains(other.document()) && ends(kind, other, own, row))))
                 .toList();
     }
 
@@ -66,7 +77,7 @@ final class HistoryModel {
         boolean hasIt = other.rows().stream().anyMatch(theirs -> theirs.id() == row.id());
         boolean isLater = other.last() == own.last() ? other.modified() > own.modified() : other.last() > own.last();
         return switch (kind) {
-            case ADDITIONS, OF_1_0, OF_1_1 -> hasIt && other.document() > own.document();
+            case ADDITIONS, OF_1_0, OF_1_1, DELIVERY -> hasIt && other.document() > own.document();
             case LAST_KEY -> hasIt && other.modified() > own.modified();
             case FIRST_KEY -> hasIt && other.modified() < own.modified();
             case BY_KEY -> hasIt && isLater;

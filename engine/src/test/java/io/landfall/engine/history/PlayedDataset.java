@@ -1,5 +1,6 @@
 package io.landfall.engine.history;
 
+import io.landfall.contract.internal.history.Decision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ContractReader;
@@ -148,7 +149,7 @@ final class PlayedDataset {
                         sender(file.name()),
                         span,
                         span.map(Span::last).filter(any -> !kind.hasMonths()),
-                        Optional.empty()));
+                        rows.delivery(Version.Stored.of(entry))));
     }
 
     Change commit(Change.Kind why, Step step) throws Exception {
@@ -183,6 +184,20 @@ final class PlayedDataset {
                         kind != HistoryModel.Kind.SNAPSHOTS || last.getOrDefault(item.apply(row), 0) == row.day())
                 .mapToLong(Row::amount)
                 .sum();
+    }
+
+    boolean waits(String file) {
+        return state.versionsAt(path(file)).stream().anyMatch(version -> version.status() == Decision.Status.WAITING);
+    }
+
+    Version held(String file) {
+        return state.version(state.place(path(file)).orElseThrow().version()).orElseThrow();
+    }
+
+    /** Whether a path holds a version of its own, all of whose rows count. */
+    boolean countsWhole(String file) {
+        Version version = held(file);
+        return version.path().equals(path(file)) && state.rows(version) == version.stored().rows();
     }
 
     Content content(String version) {

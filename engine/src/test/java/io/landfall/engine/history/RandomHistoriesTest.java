@@ -1,5 +1,8 @@
 package io.landfall.engine.history;
 
+import io.landfall.contract.internal.history.Doubt;
+import java.util.HashSet;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -11,22 +14,26 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plays seeded histories against {@link HistoryModel}. {@code -Dhistories=n} plays more or fewer. */
+/** Plays seeded histories against {@link HistoryModel}. {@code -Dhistories=n} plays more or fewer, and {@code -Dseed=n} begins at another. */
 class RandomHistoriesTest {
     private static final int MAX_FAILURES = 8;
 
     @Test
     void countsTheRowsOfTheModel(@TempDir Path folder) throws Exception {
         List<String> failures = new ArrayList<>();
+        Set<Doubt.Answer> given = new HashSet<>();
         StoredTables tables = new StoredTables(folder);
-        for (int seed = 0; seed < Integer.getInteger("histories", 1_000) && failures.size() < MAX_FAILURES; seed++) {
+        int first = Integer.getInteger("seed", 0);
+        for (int seed = first; seed < first + Integer.getInteger("histories", 1_000) && failures.size() < MAX_FAILURES; seed++) {
             RandomHistory history = new RandomHistory(tables, seed);
             Throwable failure = catchThrowable(history::play);
+            given.addAll(history.given);
             if (failure != null) {
                 failures.add("\nseed " + seed + ": " + String.join("\n  ", history.story) + "\n" + failure + " at "
                         + Arrays.stream(failure.getStackTrace()).limit(3).toList());
             }
         }
         assertThat(failures).isEmpty();
+        assertThat(given).containsOnly(Doubt.Answer.values());
     }
 }

@@ -27,6 +27,7 @@ final class RandomHistory {
     private static final int YEAR = 40;
 
     final List<String> story = new ArrayList<>();
+    final Set<Doubt.Answer> given = new HashSet<>();
 
     private final Random random;
     private final Kind kind;
@@ -38,6 +39,7 @@ final class RandomHistory {
     private final Map<Integer, String> homes = new HashMap<>();
     private final Map<String, Content> folder = new TreeMap<>();
     private final Set<Integer> overlapped = new HashSet<>();
+    private final Set<Integer> added = new HashSet<>();
     private int clock;
     private int today = ROWS;
 
@@ -68,7 +70,7 @@ final class RandomHistory {
 
     private void act(String name, Content content) throws Exception {
         String sender = random.nextInt(4) == 0 ? "South" : "North";
-        switch (random.nextInt(documents.containsKey(content.document()) ? 16 : 8)) {
+        switch (random.nextInt(documents.containsKey(content.document()) ? 18 : 8)) {
             case 0, 1, 2 -> send(hasOneName ? sender + "/export.csv" : newName(sender), fresh(sender, tomorrow()));
             case 3 -> send(name, fresh(content.sender(), tomorrow()));
             case 4 -> put("touch", name, content);
@@ -81,16 +83,17 @@ final class RandomHistory {
             }
             case 8, 9 -> edit(name, content, changed(content, content.document(), ++clock, clock));
             case 10 -> revert(name, content);
-            case 11 -> overlap(content);
+            case 11, 16 -> overlap(content);
             case 12 -> resend(name, content);
             case 13 -> correct(name, content);
             case 14 -> withdraw(name);
+            case 15 -> leaveOut(name, content);
             default -> doAndUndo(name, content);
         }
     }
 
     private int tomorrow() {
-        today += kind.hasMonths() ? 30 : 1 + random.nextInt(ROWS + 2);
+        today += kind.hasMonths() ? 31 : 1 + random.nextInt(ROWS + 2);
         return today;
     }
 
@@ -129,6 +132,9 @@ final class RandomHistory {
     }
 
     private void send(String name, Content content) throws Exception {
+        if (!kind.hasSeries() && dataset.waits(name)) {
+            settle(); // as in 1.1, other bytes would end the question
+        }
         boolean isClean = !homes.containsValue(name)
                 && !overlapped.contains(content.document())
                 && (kind.hasMonths() || kind == Kind.SNAPSHOTS);
@@ -191,20 +197,61 @@ final class RandomHistory {
         }
     }
 
-    /** The next month repeats two rows, or an older export comes late. */
+    /** The next month repeats one row and corrects another, or both are meant as further rows; or an older export comes late. */
     private void overlap(Content source) throws Exception {
         if (!kind.hasMonths()) {
             send(newName(source.sender()), fresh(source.sender(), Math.max(ROWS, today - random.nextInt(ROWS))));
             return;
         }
         settle();
+        Content next = repeating(source);
+        overlapped.addAll(List.of(source.document(), next.document()));
+        if (kind.asksAboutRows() && random.nextInt(3) == 0) {
+            added.add(next.document());
+        }
+        send(newName(next.sender()), next);
+    }
+
+    /** Without a key, only an equal row shows that two files are related. */
+    private Content repeating(Content source) {
         Content own = fresh(source.sender(), tomorrow());
         List<Row> rows = new ArrayList<>(own.rows());
-        source.rows()
-                .subList(0, 2)
-                .forEach(row -> rows.add(new Row(row.id(), row.day(), hasKey ? clock : row.amount())));
-        overlapped.addAll(List.of(source.document(), own.document()));
-        send(newName(own.sender()), new Content(own.document(), own.bytes(), own.modified(), own.sender(), rows));
+        Row equal = source.rows().get(0);
+        Row corrected = source.rows().get(1);
+        rows.add(new Row(equal.id(), equal.day(), hasKey ? clock : equal.amount()));
+        rows.add(new Row(corrected.id(), corrected.day(), clock));
+        return new Content(own.document(), own.bytes(), own.modified(), own.sender(), rows);
+    }
+
+    /** A file that must ask or be amber is left out. Then all is as before, also when it is touched. */
+    private void leaveOut(String name, Content content) throws Exception {
+        settle();
+        if (!dataset.countsWhole(name)) {
+            return;
+        }
+        // With the same last day, so that it is no further export.
+        List<Row> half = content.rows().stream()
+                .filter(row -> (row.id() - content.rows().get(0).id()) % 2 == 0 || (kind != Kind.SNAPSHOTS && row.day() == content.last()))
+                .toList();
+        int act = random.nextInt(kind.asksAboutRows() ? 3 : 1);
+        Content wrong = switch (act) {
+            case 0 -> new Content(++clock, clock, clock, content.sender(), half);
+            case 1 -> repeating(content);
+            default -> changed(content, ++clock, clock, clock);
+        };
+        if (act == 0 ? half.size() == content.rows().size() : act == 2 && kind == Kind.DELIVERY) {
+            return; // nothing is missing, or it is the same delivery
+        }
+        String path = act == 0 ? name : newName(content.sender());
+        put("send", path, wrong);
+        Version version = dataset.held(path);
+        assertThat(version.decision().doubt()).as("it asks").isPresent();
+        answer(version, Doubt.Answer.REFUSE);
+        put("touch", path, wrong);
+        settle();
+        if (act == 0) {
+            put("touch", name, content);
+        }
     }
 
     /** A corrected copy under another name. */
@@ -258,39 +305,50 @@ final class RandomHistory {
         }
     }
 
+    private Doubt.Answer meant(Version version) {
+        Doubt doubt = version.decision().doubt().orElseThrow();
+        int document = dataset.content(version.id()).document();
+        if (doubt.options().get(0).answer() == Doubt.Answer.STORE) {
+            return Doubt.Answer.STORE;
+        }
+        if (doubt.others().stream().anyMatch(other -> dataset.content(other).document() == document)) {
+            return Doubt.Answer.REPLACE;
+        }
+        // An update is not offered where it would end no row.
+        boolean updates = doubt.options().stream().anyMatch(option -> option.answer() == Doubt.Answer.UPDATE);
+        return updates && !added.contains(document) ? Doubt.Answer.UPDATE : Doubt.Answer.ADD;
+    }
+
+    /** An answer has the effect that the question showed, or else it has none and the question is asked anew. */
+    private void answer(Version version, Doubt.Answer answer) throws Exception {
+        Doubt doubt = version.decision().doubt().orElseThrow();
+        story.add(answer + " for " + version.name() + ": " + doubt.text());
+        given.add(answer);
+        Change change = dataset.commit(
+                Change.Kind.ANSWER, new Step.Reply(version.id(), doubt.question().id(), answer));
+        boolean isAskedAnew = change.effect().equals(Effect.NONE)
+                && change.versions().stream()
+                        .filter(now -> now.id().equals(version.id()))
+                        .flatMap(now -> now.decision().doubt().stream())
+                        .anyMatch(now -> !now.scope().equals(doubt.scope()));
+        if (!isAskedAnew) {
+            assertThat(doubt.options())
+                    .as("the question showed the effect")
+                    .contains(new Doubt.Option(answer, change.effect()));
+        }
+    }
+
     /** Answers all questions in any order; then the rows must be the model's. */
     private void settle() throws Exception {
         for (int round = 0; round < 100 && !dataset.state.doubted().isEmpty(); round++) {
             Version version = dataset.state
                     .doubted()
                     .get(random.nextInt(dataset.state.doubted().size()));
-            Doubt doubt = version.decision().doubt().orElseThrow();
-            boolean isCopy = doubt.others().stream()
-                    .anyMatch(other -> dataset.content(other).document()
-                            == dataset.content(version.id()).document());
-            Doubt.Answer answer = doubt.topic() == Doubt.Topic.LATE
-                    ? Doubt.Answer.STORE
-                    : isCopy ? Doubt.Answer.REPLACE : Doubt.Answer.UPDATE;
-            story.add(answer + " for " + version.name() + ": " + doubt.text());
-            Effect effect = dataset.commit(
-                            Change.Kind.ANSWER,
-                            new Step.Reply(version.id(), doubt.question().id(), answer))
-                    .effect();
-            if (dataset.state
-                    .version(version.id())
-                    .orElseThrow()
-                    .decision()
-                    .doubt()
-                    .isEmpty()) {
-                assertThat(doubt.options())
-                        .as("the question showed the effect")
-                        .filteredOn(option -> option.answer() == answer)
-                        .allMatch(option -> option.effect().equals(effect));
-            }
+            answer(version, meant(version));
         }
         assertThat(dataset.state.doubted()).isEmpty();
         List<Row> surplus = dataset.counting();
-        List<Row> missing = new ArrayList<>(HistoryModel.rows(kind, documents.values()));
+        List<Row> missing = new ArrayList<>(HistoryModel.rows(kind, documents.values(), added));
         missing.removeIf(surplus::remove);
         assertThat(List.of(surplus, missing)).as("surplus and missing rows").containsOnly(List.of());
     }
