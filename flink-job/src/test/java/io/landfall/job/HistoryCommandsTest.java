@@ -1,12 +1,5 @@
 package io.landfall.job;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.engine.history.Step;
-import io.landfall.contract.message.Message;
-import java.time.Instant;
-import io.landfall.job.landing.commit.Commits;
 import static io.landfall.job.OfficeDataset.ADDITIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,12 +14,17 @@ import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.history.Step;
+import io.landfall.job.landing.commit.Commits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.junit.jupiter.api.AfterAll;
@@ -34,6 +32,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands about versions and changes, through the whole graph. */
 class HistoryCommandsTest {
@@ -267,12 +267,16 @@ class HistoryCommandsTest {
         assertThat(sales.rows()).isEqualTo("Brambleworth=30");
 
         sales.send("c.csv", "Quillfeather,03-01,10");
-        assertThat(hdfs.ledger().newest("erased", sales.id("c.csv")).orElseThrow().notes())
+        assertThat(hdfs.ledger()
+                        .newest("erased", sales.id("c.csv"))
+                        .orElseThrow()
+                        .notes())
                 .singleElement()
                 .asString()
                 .contains("as b.csv and erased", "generation 2");
         assertThat(sales.keeps("Quillfeather")).isFalse();
-        assertThat(sales.done("gone", "reinstate", "fileId", "b.csv", "generation", 2)).contains("send the file again");
+        assertThat(sales.done("gone", "reinstate", "fileId", "b.csv", "generation", 2))
+                .contains("send the file again");
         assertThat(sales.rows()).isEqualTo("Brambleworth=30");
         sales.send("c.csv", "Quillfeather,03-01,10");
         assertThat(sales.rows()).isEqualTo("Brambleworth=30 Quillfeather=10");
@@ -282,7 +286,11 @@ class HistoryCommandsTest {
     void countsAnExpiredFileAgainOnlyWhenItIsReprocessed() throws Exception {
         OfficeDataset sales = dataset("expired", ADDITIONS);
         sales.send("a.csv", "A,03-01,10");
-        Commits.of(hdfs).commit("expired", new Change.Cause(Kind.EXPIRY, "", Instant.now(), "", Message.NONE, 0), List.of(new Step.Expire(Instant.MAX)));
+        Commits.of(hdfs)
+                .commit(
+                        "expired",
+                        new Change.Cause(Kind.EXPIRY, "", Instant.now(), "", Message.NONE, 0),
+                        List.of(new Step.Expire(Instant.MAX)));
         for (String name : List.of("a.csv", "copy.csv")) {
             sales.send(name, "A,03-01,10");
             assertThat(sales.status(name)).isEqualTo(FileStatus.EXPIRED);

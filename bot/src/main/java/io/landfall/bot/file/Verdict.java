@@ -84,7 +84,8 @@ public record Verdict(
 
         /** Whether a person can make it count again; of an erased one, its next copy. */
         public boolean canBeReinstated() {
-            return Set.of(FileStatus.REPLACED, FileStatus.LEFT_OUT, FileStatus.WITHDRAWN).contains(status);
+            return Set.of(FileStatus.REPLACED, FileStatus.LEFT_OUT, FileStatus.WITHDRAWN)
+                    .contains(status);
         }
     }
 

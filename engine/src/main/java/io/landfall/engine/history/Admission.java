@@ -1,8 +1,7 @@
 package io.landfall.engine.history;
 
-import io.landfall.contract.internal.history.Doubt;
-import java.util.Comparator;
 import io.landfall.contract.internal.history.Decision.Status;
+import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.Version;
@@ -10,6 +9,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.engine.history.Doubts.Case;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,13 +55,16 @@ final class Admission {
     }
 
     /** A fork in which a lasting answer is carried out, unless that might double a corrected row. */
-    private Optional<Pending> answeredUnasked(Pending pending, Case open, Map<Topic, Answer> lasting) throws IOException {
+    private Optional<Pending> answeredUnasked(Pending pending, Case open, Map<Topic, Answer> lasting)
+            throws IOException {
         Optional<Answer> answer = lastingAnswer(open, lasting);
         if (answer.isEmpty()) {
             return Optional.empty();
         }
         Pending fork = answered(pending, open, answer.get());
-        return answer.get() == Answer.UPDATE && doubts.mayCountTwice(fork, open) > 0 ? Optional.empty() : Optional.of(fork);
+        return answer.get() == Answer.UPDATE && doubts.mayCountTwice(fork, open) > 0
+                ? Optional.empty()
+                : Optional.of(fork);
     }
 
     /** A fork in which an answer is carried out, for its effect and for its commit. */
@@ -138,7 +141,8 @@ final class Admission {
                 && finding.other().decision().doubt().stream()
                         .flatMap(doubt -> doubt.others().stream())
                         .flatMap(id -> trial.find(id).stream())
-                        .anyMatch(before -> before.decision().line().equals(edit.decision().line()));
+                        .anyMatch(before ->
+                                before.decision().line().equals(edit.decision().line()));
         if (isOpen) {
             Doubts.note(
                     trial,
@@ -253,7 +257,8 @@ final class Admission {
         Version version = pending.get(open.id());
         Doubt shown = version.decision().doubt().orElseThrow();
         Doubt now = doubts.settled(pending, open, shown);
-        Doubt.Option given = new Doubt.Option(reply.answer(), now.options().get(0).effect());
+        Doubt.Option given =
+                new Doubt.Option(reply.answer(), now.options().get(0).effect());
         if (shown.question().id().equals(reply.question()) && shown.options().contains(given)) {
             admit(pending, open.id(), Map.of());
         } else {

@@ -1,6 +1,5 @@
 package io.landfall.engine.history;
 
-import java.util.function.Predicate;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision.Status;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -76,7 +76,8 @@ public final class Decide {
      * What comes by itself waits for a missing block, unless it replaces those very rows. What people and the janitor order never
      * waits, or they could not end the wait.
      */
-    private static Predicate<Version.Stored> notAwaited(DatasetState state, Change.Cause cause, List<? extends Step> steps) {
+    private static Predicate<Version.Stored> notAwaited(
+            DatasetState state, Change.Cause cause, List<? extends Step> steps) {
         Set<Version.Stored> replaced = new HashSet<>();
         boolean waits = cause.kind() == Change.Kind.ADOPTION;
         for (Step step : steps) {

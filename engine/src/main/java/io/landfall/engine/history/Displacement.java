@@ -1,7 +1,5 @@
 package io.landfall.engine.history;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.RowSet;
@@ -12,8 +10,10 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.engine.history.VersionRows.Shared;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -44,7 +44,8 @@ final class Displacement {
         Set<String> freed = new LinkedHashSet<>();
         if (old.isPresent()) {
             caused(pending, old.get()).forEach(loss -> freed.add(loss.loser().id()));
-            if (version.status() != Status.ACCEPTED || !version.stored().equals(old.get().stored())) {
+            if (version.status() != Status.ACCEPTED
+                    || !version.stored().equals(old.get().stored())) {
                 uncertainLosers(pending, old.get()).forEach(loser -> freed.add(loser.id()));
             }
         }
@@ -122,8 +123,8 @@ final class Displacement {
                 || pending.mayBeLinked(version.decision().line())) {
             Predicate<Version> wanted =
                     other -> displacesByRow(version, other) && (winsRow(version, other) ? losers.test(other) : own);
-            for (Shared shared :
-                    rows.find(version, rules.updates(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
+            for (Shared shared : rows.find(
+                    version, rules.updates(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
                 Version other = pending.get(shared.other());
                 losses.add(
                         winsRow(version, other)

@@ -1,6 +1,5 @@
 package io.landfall.engine.history;
 
-import java.util.Collection;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Doubt.Answer;
@@ -12,6 +11,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Sha256;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -144,7 +144,8 @@ final class Doubts {
     }
 
     private static String scope(Case open, Collection<Effect> shown) {
-        return open.id() + "." + Sha256.hex(Json.bytes(List.of(open.others(), shown))).substring(0, SCOPE_DIGITS);
+        return open.id() + "."
+                + Sha256.hex(Json.bytes(List.of(open.others(), shown))).substring(0, SCOPE_DIGITS);
     }
 
     private static Answer advice(Case open) {
@@ -248,7 +249,9 @@ final class Doubts {
             displacement.set(fork, other.id(), Status.ACCEPTED, "");
         }
         long shared = Math.max(
-                rows.compare(version, other, answer == Answer.UPDATE ? rules.updates() : rules.pairs()).mine().size(),
+                rows.compare(version, other, answer == Answer.UPDATE ? rules.updates() : rules.pairs())
+                        .mine()
+                        .size(),
                 rows.compare(version, other, VersionRows.By.VALUES).mine().size());
         displacement.put(fork, Links.add(fork.get(id), fork.get(other.id()), answer, shared));
     }
@@ -263,10 +266,14 @@ final class Doubts {
                 && !fork.ended(other.id()).isEmpty()
                 && rules.shareKeys(version, other)
                 && Links.between(version, other).isEmpty();
-        for (VersionRows.Shared shared :
-                rows.find(version, rules.updates(), other -> fork.accepted(other).filter(wanted), Integer.MAX_VALUE)) {
+        for (VersionRows.Shared shared : rows.find(
+                version, rules.updates(), other -> fork.accepted(other).filter(wanted), Integer.MAX_VALUE)) {
             if (shared.theirs().minus(fork.ended(shared.other())).isEmpty()) {
-                fork.put(Links.add(fork.get(id), fork.get(shared.other()), Answer.UPDATE, shared.mine().size()));
+                fork.put(Links.add(
+                        fork.get(id),
+                        fork.get(shared.other()),
+                        Answer.UPDATE,
+                        shared.mine().size()));
                 unpaired.accept(fork, id, shared.other());
             }
         }

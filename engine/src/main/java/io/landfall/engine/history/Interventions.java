@@ -1,9 +1,9 @@
 package io.landfall.engine.history;
 
-import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.message.Message;
 import java.io.IOException;
@@ -183,6 +183,9 @@ final class Interventions {
             throw new ImpossibleStepException(Message.of("doubt.not-withdrawn").with("file", version.name()));
         }
         displacement.put(
-                pending, version.with(version.decision().to(Status.ERASED, "").linked(version.decision().line(), List.of())));
+                pending,
+                version.with(version.decision()
+                        .to(Status.ERASED, "")
+                        .linked(version.decision().line(), List.of())));
     }
 }

@@ -1,6 +1,5 @@
 package io.landfall.engine.history;
 
-import java.util.stream.Stream;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.Span;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds where a version does not fit its series, or where the series would end rows that are not its sender's. */
 final class Overlaps {
@@ -102,7 +102,10 @@ final class Overlaps {
             return Optional.of(Answer.ADD);
         }
         if (!rules.key().isEmpty()
-                || kept == rows.compare(later, earlier, rules.updates()).theirs().size()) {
+                || kept
+                        == rows.compare(later, earlier, rules.updates())
+                                .theirs()
+                                .size()) {
             return Optional.of(Answer.UPDATE);
         }
         return Optional.of(asksLater && 2 * kept > earlier.stored().rows() ? Answer.REPLACE : Answer.REFUSE);
@@ -146,7 +149,10 @@ final class Overlaps {
         Stream<Version> own = version.decision().doubt().stream()
                 .filter(doubt -> doubt.others().contains(version.id()) && rows.isDamaged(version))
                 .map(any -> version);
-        return Stream.concat(own, rows.unreadable(version).stream().filter(other -> !other.id().equals(version.id())))
+        return Stream.concat(
+                        own,
+                        rows.unreadable(version).stream()
+                                .filter(other -> !other.id().equals(version.id())))
                 .flatMap(damaged ->
                         pending
                                 .find(damaged.id())
@@ -154,8 +160,7 @@ final class Overlaps {
                                         .file()
                                         .equals(damaged.stored().file()))
                                 .stream())
-                .filter(other ->
-                        pending.counts(other) && !Links.accepts(version, other, 0))
+                .filter(other -> pending.counts(other) && !Links.accepts(version, other, 0))
                 .map(Finding::uncompared)
                 .toList();
     }

@@ -1,7 +1,6 @@
 package io.landfall.engine.history;
 
 import io.landfall.contract.internal.history.Decision.Status;
-import java.util.ArrayList;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.RowSet;
@@ -11,6 +10,7 @@ import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.engine.history.VersionRows.By;
 import io.landfall.engine.history.VersionRows.Shared;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,19 +76,22 @@ final class Repetitions {
                 }
             }
         }
-        beyondUpdates(pending, version).forEach(finding -> found.putIfAbsent(finding.other().id(), finding));
+        beyondUpdates(pending, version)
+                .forEach(finding -> found.putIfAbsent(finding.other().id(), finding));
         return List.copyOf(found.values());
     }
 
     /** Without a key, what an answer "update" did not concern: further rows with other figures, and rows without a pair. */
     private List<Finding> beyondUpdates(Pending pending, Version version) throws IOException {
         if (!rules.key().isEmpty()
-                || (version.decision().links().isEmpty() && !pending.mayBeLinked(version.decision().line()))) {
+                || (version.decision().links().isEmpty()
+                        && !pending.mayBeLinked(version.decision().line()))) {
             return List.of();
         }
         List<Finding> found = new ArrayList<>();
         for (Version other : pending.all(each -> each.status() == Status.ACCEPTED && isUpdated(version, each))) {
-            judge(pending, version, rows.compare(version, other, rules.updates()), false).ifPresent(found::add);
+            judge(pending, version, rows.compare(version, other, rules.updates()), false)
+                    .ifPresent(found::add);
             if (unpaired.areOpen(pending, version, other)) {
                 found.add(Finding.of(Topic.OVERLAP, other, 0, rules.weight(), Answer.UPDATE));
             }

@@ -45,7 +45,9 @@ final class Sightings {
     static List<Version> repeatable(Pending pending, Rules rules, FileRef file, String sha256) {
         List<Version> expired = pending.expiredWithBytes(sha256);
         List<Version> kept = keptWith(pending, rules, file, sha256);
-        return expired.isEmpty() ? kept : Stream.concat(kept.stream(), expired.stream()).toList();
+        return expired.isEmpty()
+                ? kept
+                : Stream.concat(kept.stream(), expired.stream()).toList();
     }
 
     /** Where copies count, any number of versions may have these bytes, and only those of the file's path matter. */
@@ -112,14 +114,14 @@ final class Sightings {
         Version version = step.version();
         Version.Stored stored = version.stored();
         Optional<Version> known = known(
-                pending,
-                rules,
-                new Decide.Sighting(
-                        stored.file(),
-                        stored.sha256(),
-                        stored.variant(),
-                        version.sender(),
-                        version.facts().date()))
+                        pending,
+                        rules,
+                        new Decide.Sighting(
+                                stored.file(),
+                                stored.sha256(),
+                                stored.variant(),
+                                version.sender(),
+                                version.facts().date()))
                 .filter(same -> !(step.isOrdered() && same.status() == Status.EXPIRED));
         if (known.isPresent()) {
             repeat(

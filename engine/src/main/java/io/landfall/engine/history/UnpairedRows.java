@@ -1,10 +1,10 @@
 package io.landfall.engine.history;
 
-import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.series.SeriesRules;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -37,7 +37,9 @@ final class UnpairedRows {
         RowSet shared = span.isEmpty() || version.facts().span().isEmpty() || rules.is(SeriesRules.Kind.SNAPSHOTS)
                 ? RowSet.ALL
                 : rows.within(version, span.get());
-        return shared.minus(paired).minus(pending.ended(version.id())).sizeAmong(version.stored().rows());
+        return shared.minus(paired)
+                .minus(pending.ended(version.id()))
+                .sizeAmong(version.stored().rows());
     }
 
     /** Records that a person lets them count. An edit asks again. */

@@ -1,6 +1,5 @@
 package io.landfall.engine.history;
 
-import java.util.function.Predicate;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Span;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Facts about the stored rows of versions, whether they count or not. Values are compared as today's contract types them,

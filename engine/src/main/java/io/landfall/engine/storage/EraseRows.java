@@ -1,7 +1,7 @@
 package io.landfall.engine.storage;
 
-import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.engine.hdfs.Hdfs;

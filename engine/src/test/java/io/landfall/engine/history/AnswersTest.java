@@ -1,6 +1,7 @@
 package io.landfall.engine.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.FileStatus;
@@ -117,7 +118,8 @@ class AnswersTest {
 
     @Test
     void acceptingForeignRowsCountsThemIfNothingElseIsOpen(@TempDir Path root) throws Exception {
-        SmallDataset data = new SmallDataset(root, "id,amount", "series: overlapping", "senders: [{name: A}, {name: B}]");
+        SmallDataset data =
+                new SmallDataset(root, "id,amount", "series: overlapping", "senders: [{name: A}, {name: B}]");
         data.put("A/a.csv", "1,1", "2,2");
         String other = data.put("B/b.csv", "1,9");
         assertThat(data.doubt(other).text().english()).doesNotContain("another question");

@@ -1,8 +1,8 @@
 package io.landfall.engine.history;
 
-import java.util.Set;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 
 /** Which rows count once all questions are answered. It knows what people meant, and shares no code with {@link Decide}. */
 final class HistoryModel {
@@ -68,8 +68,9 @@ final class HistoryModel {
         return documents.stream()
                 .flatMap(own -> own.rows().stream()
                         .filter(row -> documents.stream()
-                                .noneMatch(
-                                        other -> other.sender().equals(own.sender()) && !added.contains(other.document()) && ends(kind, other, own, row))))
+                                .noneMatch(other -> other.sender().equals(own.sender())
+                                        && !added.contains(other.document())
+                                        && ends(kind, other, own, row))))
                 .toList();
     }
 

@@ -28,7 +28,8 @@ class PartialRepetitionsTest {
         "series: additions, item, 1, 1000, 501, 510", "reading: ask, item, 1, 1000, 501, 510"
     })
     void halfOfAFileOrTenRowsOfAThousandCountOnce(
-            String contract, String column, int first, int last, int from, int to, @TempDir Path root) throws Exception {
+            String contract, String column, int first, int last, int from, int to, @TempDir Path root)
+            throws Exception {
         SmallDataset data = new SmallDataset(root, column + ",day,amount", contract);
         data.put("a.csv", rows(first, last));
         String part = data.put("b.csv", rows(from, to));

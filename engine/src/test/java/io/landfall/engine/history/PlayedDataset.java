@@ -1,11 +1,11 @@
 package io.landfall.engine.history;
 
-import io.landfall.contract.internal.history.Decision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
@@ -197,7 +197,8 @@ final class PlayedDataset {
     /** Whether a path holds a version of its own, all of whose rows count. */
     boolean countsWhole(String file) {
         Version version = held(file);
-        return version.path().equals(path(file)) && state.rows(version) == version.stored().rows();
+        return version.path().equals(path(file))
+                && state.rows(version) == version.stored().rows();
     }
 
     Content content(String version) {

@@ -1,16 +1,16 @@
 package io.landfall.engine.history;
 
-import io.landfall.contract.internal.history.Doubt;
-import java.util.HashSet;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.landfall.contract.internal.history.Doubt;
 import io.landfall.engine.history.rows.StoredTables;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +24,9 @@ class RandomHistoriesTest {
         Set<Doubt.Answer> given = new HashSet<>();
         StoredTables tables = new StoredTables(folder);
         int first = Integer.getInteger("seed", 0);
-        for (int seed = first; seed < first + Integer.getInteger("histories", 1_000) && failures.size() < MAX_FAILURES; seed++) {
+        for (int seed = first;
+                seed < first + Integer.getInteger("histories", 1_000) && failures.size() < MAX_FAILURES;
+                seed++) {
             RandomHistory history = new RandomHistory(tables, seed);
             Throwable failure = catchThrowable(history::play);
             given.addAll(history.given);

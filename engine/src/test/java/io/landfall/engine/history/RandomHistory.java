@@ -231,7 +231,8 @@ final class RandomHistory {
         }
         // With the same last day, so that it is no further export.
         List<Row> half = content.rows().stream()
-                .filter(row -> (row.id() - content.rows().get(0).id()) % 2 == 0 || (kind != Kind.SNAPSHOTS && row.day() == content.last()))
+                .filter(row -> (row.id() - content.rows().get(0).id()) % 2 == 0
+                        || (kind != Kind.SNAPSHOTS && row.day() == content.last()))
                 .toList();
         int act = random.nextInt(kind.asksAboutRows() ? 3 : 1);
         Content wrong = switch (act) {
@@ -325,7 +326,8 @@ final class RandomHistory {
         story.add(answer + " for " + version.name() + ": " + doubt.text());
         given.add(answer);
         Change change = dataset.commit(
-                Change.Kind.ANSWER, new Step.Reply(version.id(), doubt.question().id(), answer));
+                Change.Kind.ANSWER,
+                new Step.Reply(version.id(), doubt.question().id(), answer));
         boolean isAskedAnew = change.effect().equals(Effect.NONE)
                 && change.versions().stream()
                         .filter(now -> now.id().equals(version.id()))

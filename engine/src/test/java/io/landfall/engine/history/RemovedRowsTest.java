@@ -1,18 +1,19 @@
 package io.landfall.engine.history;
 
-import java.nio.charset.StandardCharsets;
-import java.util.zip.GZIPInputStream;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.internal.history.Snapshots;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
-import io.landfall.contract.json.Json;
-import io.landfall.contract.internal.history.Change;
-import io.landfall.contract.internal.history.Snapshots;
-import io.landfall.contract.internal.history.DatasetState;
-import io.landfall.contract.internal.history.Version;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.landfall.contract.internal.history.FileStatus;
-import io.landfall.contract.layout.FileRef;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +52,9 @@ class RemovedRowsTest {
         assertThat(data.state.expired()).map(Version::id).containsExactlyInAnyOrder(stays, last);
         DatasetState read = new DatasetState();
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(Snapshots.bytes(data.state)))) {
-            new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(line -> read.apply(Json.read(line, Change.class)));
+            new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .forEach(line -> read.apply(Json.read(line, Change.class)));
         }
         assertThat(read.expired()).isEqualTo(data.state.expired());
         assertThat(read.versions()).isEmpty();

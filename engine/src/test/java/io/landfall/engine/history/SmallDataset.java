@@ -1,9 +1,7 @@
 package io.landfall.engine.history;
 
-import java.lang.reflect.InvocationTargetException;
-import io.landfall.engine.hdfs.MissingBlocks;
-import io.landfall.contract.sender.Senders;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
@@ -15,10 +13,13 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.sender.Senders;
 import io.landfall.engine.date.FileDates;
+import io.landfall.engine.hdfs.MissingBlocks;
 import io.landfall.engine.history.rows.StoredTables;
 import io.landfall.engine.history.rows.StoredVersionRows;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

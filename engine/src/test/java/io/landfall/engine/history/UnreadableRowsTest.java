@@ -2,11 +2,12 @@ package io.landfall.engine.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.FileStatus;
+import java.nio.file.Path;
 import org.apache.hadoop.hdfs.BlockMissingException;
 import org.junit.jupiter.api.BeforeEach;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

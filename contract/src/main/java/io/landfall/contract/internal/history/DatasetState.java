@@ -119,7 +119,9 @@ public final class DatasetState {
     private void forgetExpired(String id) {
         String hash = expiredHashes.remove(id);
         if (hash != null) {
-            expiredWith(hash).stream().filter(version -> version.id().equals(id)).forEach(version -> unlist(expired, hash, version));
+            expiredWith(hash).stream()
+                    .filter(version -> version.id().equals(id))
+                    .forEach(version -> unlist(expired, hash, version));
         }
     }
 

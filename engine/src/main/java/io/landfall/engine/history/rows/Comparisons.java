@@ -51,7 +51,9 @@ final class Comparisons {
             }
         }
         List<Version> ordered = blocks.byPart(open);
-        List<Shared> fresh = ordered.isEmpty() ? List.of() : by == By.LABELS ? byLabels(version, ordered) : compare(version, ordered, by);
+        List<Shared> fresh = ordered.isEmpty()
+                ? List.of()
+                : by == By.LABELS ? byLabels(version, ordered) : compare(version, ordered, by);
         for (int i = 0; i < ordered.size(); i++) {
             Version other = ordered.get(i);
             Shared shared = fresh.get(i);
@@ -116,8 +118,15 @@ final class Comparisons {
             if (join.repeated(labels(others.get(i)), true).rows().isEmpty()) {
                 Paired paired = join.pair(labels(version), labels(others.get(i)), true);
                 RowSet mine = paired.mine().rows();
-                all.set(i, new Shared(others.get(i).id(), mine, paired.theirs().rows(), all.get(i).equal(),
-                        shape.pairsShareTime(By.LABELS) && !mine.intersect(dated(version)).isEmpty()));
+                all.set(
+                        i,
+                        new Shared(
+                                others.get(i).id(),
+                                mine,
+                                paired.theirs().rows(),
+                                all.get(i).equal(),
+                                shape.pairsShareTime(By.LABELS)
+                                        && !mine.intersect(dated(version)).isEmpty()));
             }
         }
         return all;

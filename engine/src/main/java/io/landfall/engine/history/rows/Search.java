@@ -115,8 +115,8 @@ final class Search {
         List<Version> open = all.of(version, others);
         open.sort(Listed.LATEST_FIRST);
         if (by == By.VALUES) {
- sample(version, open);
-}
+            sample(version, open);
+        }
         found = new ArrayList<>();
         for (int from = 0; from < open.size() && found.size() < limit; ) {
             int to = from + Math.min(open.size() - from, limit - found.size());

@@ -1,9 +1,5 @@
 package io.landfall.engine.history.rows;
 
-import org.apache.hadoop.hdfs.BlockMissingException;
-import java.util.function.Predicate;
-import java.util.HashSet;
-import java.util.Set;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.history.Version.Stored;
@@ -18,11 +14,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.hadoop.hdfs.BlockMissingException;
 
 /** Reads the rows of generations. One whose parts are missing or damaged has no rows until the next change. */
 final class StoredBlocks {

@@ -1,6 +1,5 @@
 package io.landfall.engine.history.rows;
 
-import java.util.function.Predicate;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**

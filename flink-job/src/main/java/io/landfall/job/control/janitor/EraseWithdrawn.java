@@ -1,8 +1,5 @@
 package io.landfall.job.control.janitor;
 
-import org.apache.hadoop.hdfs.BlockMissingException;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.json.Json;
@@ -27,6 +24,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.hadoop.hdfs.BlockMissingException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Removes what was kept of withdrawn files, when their time is over. The versions that were brought back meanwhile stay. */
 final class EraseWithdrawn {
@@ -67,7 +67,10 @@ final class EraseWithdrawn {
                         erase(withdrawal, recent, now, sweep);
                     } catch (BlockMissingException e) {
                         // The block has other files too, and may return. The rest of the sweep goes on.
-                        LOG.warn("the next sweep tries again to erase {}: {}", withdrawal.file().key(), e.getMessage());
+                        LOG.warn(
+                                "the next sweep tries again to erase {}: {}",
+                                withdrawal.file().key(),
+                                e.getMessage());
                     }
                 }
             }

@@ -1,8 +1,5 @@
 package io.landfall.job.landing.commit;
 
-import org.apache.hadoop.hdfs.BlockMissingException;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.StageEvent;
@@ -32,6 +29,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.hadoop.hdfs.BlockMissingException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One use of a dataset's history under its lock: a change, and those that must come before and after it. */
 final class Transaction {

@@ -170,8 +170,8 @@ final class UnitSteps {
             return decided(under.change(state, cause, List.of(close(refused))), List.of(refused));
         }
         Version fresh = version(entry);
-        List<Step> steps =
-                new ArrayList<>(known.isPresent() ? again.steps(state, known.get(), fresh) : arrive(fresh, answers, true));
+        List<Step> steps = new ArrayList<>(
+                known.isPresent() ? again.steps(state, known.get(), fresh) : arrive(fresh, answers, true));
         Change change = under.change(state, cause, steps);
         StateAfter after = new StateAfter(state, change);
         if (steps.addAll(after.storedIn(entry)
