@@ -263,6 +263,11 @@ final class RandomHistory {
             settle();
             String next = newName(content.sender());
             edit(next, content, changed(content, content.document(), ++clock, clock));
+            if (kind == Kind.DELIVERY) {
+                assertThat(dataset.waits(next))
+                        .as("the same delivery replaces unasked")
+                        .isFalse();
+            }
             homes.put(content.document(), next);
             backups.remove(content.document());
             folder.remove(name);
