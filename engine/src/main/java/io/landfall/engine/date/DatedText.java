@@ -81,7 +81,7 @@ final class DatedText {
                 .mapToObj(found::get)
                 .toList();
         List<DateInText> dates = new ArrayList<>();
-        for (DateInText date : ofData.isEmpty() ? found : ofData) {
+        for (DateInText date : isEvident(ofData) ? ofData : found) {
             dates.add(date.isAmbiguous() ? date.in(order(date, decisions)) : date);
         }
         List<LocalDateTime> candidates = IntStream.range(0, dates.size())
@@ -113,6 +113,20 @@ final class DatedText {
         }
         String[] around = PRINTED.split(text.substring(from, date.start()), -1);
         return around.length > 1 && !ABOUT.matcher(around[around.length - 1]).find();
+    }
+
+    /** Whether the dates beside a day of printing are evidently those of the data, and not that of a lease or a licence. */
+    private boolean isEvident(List<DateInText> ofData) {
+        return IntStream.range(0, ofData.size()).anyMatch(i -> {
+            DateInText date = ofData.get(i);
+            String before = text.substring(text.lastIndexOf('\n', date.start()) + 1, date.start());
+            return (date.months() > 0
+                            || (i > 0 && isRange(ofData.get(i - 1), date))
+                            || ABOUT.matcher(before).find())
+                    && found.stream()
+                            .allMatch(other -> ofData.contains(other)
+                                    || other.value().isBefore(date.value().plusYears(1)));
+        });
     }
 
     private boolean isRange(DateInText from, DateInText to) {

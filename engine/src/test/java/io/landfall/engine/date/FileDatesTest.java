@@ -225,6 +225,17 @@ class FileDatesTest {
                 .containsExactly("2026-03-31");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Lease of 21.02.2020", "Licence of 21.03.2026", "Lease for February 2020", "Договор от 15.01.2026"})
+    void asksIfTheDateBesideTheDayOfPrintingMayBeAboutSomethingElse(String line) throws IOException {
+        byte[] file = Reading.utf8("Stock, generated 25.04.2026\n" + line + "\n\n" + ROWS);
+        DatasetContract contract = contract("snapshots", "title");
+
+        Question asked = question(contract, "a.csv", file);
+
+        assertThat(column(contract, "a.csv", file, Map.of(asked.id(), "1"))).containsExactly("2026-04-25");
+    }
+
     @Test
     void neverGivesSheetsOfSeveralDaysOneDateUnasked() throws IOException {
         WrittenBook book = new WrittenBook();
