@@ -3,6 +3,7 @@ package io.landfall.bot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.chat.Browser;
+import io.landfall.bot.telegram.FileSource;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class UploadUnderAUsedNameTest {
@@ -41,24 +43,28 @@ class UploadUnderAUsedNameTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aFileFromTheChatOverwritesOnlyWithoutASeries(boolean hasSeries) throws Exception {
+    @CsvSource({"'', report.csv", "r, report.csv", "k, report (2).csv"})
+    void theChatAsksBeforeItOverwritesAFileOfASeries(String answer, String name) throws Exception {
+        boolean hasSeries = !answer.isEmpty();
         try (Offices offices = new Offices(
                 folder, Offices.CONTRACT + (hasSeries ? "  - {property: landfall.series, value: additions}\n" : ""))) {
+            FileSource april = id -> new ByteArrayInputStream("April".getBytes(StandardCharsets.UTF_8));
             offices.look();
             offices.ask("PUT", REPORT, "March");
             offices.lone.receive(TestUpdates.document(1, LoneBot.CHAT, "report.csv"));
             offices.lone.show();
             offices.lone.receive(TestUpdates.press(2, 1, "send:1:" + Offices.DATASET));
-            offices.lone.bot.parts.sentFiles.fetchNext(
-                    id -> new ByteArrayInputStream("April".getBytes(StandardCharsets.UTF_8)));
             offices.lone.show();
+            if (hasSeries) {
+                offices.lone.bot.parts.sentFiles.fetchNext(april);
+                assertThat(inInbox("report.csv")).hasContent("March");
+                assertThat(offices.lone.messenger.shown).anyMatch(text -> text.contains("Should the new one replace"));
+                offices.lone.receive(TestUpdates.press(3, 1, "send:" + answer + "1:" + Offices.DATASET));
+            }
+            offices.lone.bot.parts.sentFiles.fetchNext(april);
 
-            assertThat(inInbox("report.csv")).hasContent(hasSeries ? "March" : "April");
-            assertThat(inInbox(hasSeries ? "report (2).csv" : "report.csv")).hasContent("April");
-            assertThat(offices.lone.messenger.shown)
-                    .filteredOn(text -> text.contains("report (2).csv") && text.contains("both are kept"))
-                    .hasSize(hasSeries ? 1 : 0);
+            assertThat(inInbox(name)).hasContent("April");
+            assertThat(inInbox("report.csv")).hasContent(answer.equals("k") ? "March" : "April");
         }
     }
 

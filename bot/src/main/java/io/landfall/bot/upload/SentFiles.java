@@ -44,6 +44,11 @@ public final class SentFiles implements DocumentAction, ButtonAction {
 
     private static final int MOST_BUTTONS = 40;
     private static final int LONGEST_LABEL = 40;
+
+    /** In a button, these stand before the number of a file whose name is in use. */
+    private static final String REPLACE = "r";
+
+    private static final String KEEP = "k";
     private static final Duration IDLE = Duration.ofSeconds(5);
 
     private final Database database;
@@ -144,7 +149,10 @@ public final class SentFiles implements DocumentAction, ButtonAction {
 
     @Override
     public String press(Transaction transaction, ButtonCall press) {
-        String[] parts = press.argument().split(":", 2);
+        String argument = press.argument();
+        boolean keeps = argument.startsWith(KEEP);
+        boolean replaces = argument.startsWith(REPLACE);
+        String[] parts = argument.substring(keeps || replaces ? 1 : 0).split(":", 2);
         String folder = parts.length == 2 ? parts[1] : "";
         boolean may =
                 folder.isEmpty() ? press.person().seesAll() : press.person().sees(folder);
@@ -158,13 +166,52 @@ public final class SentFiles implements DocumentAction, ButtonAction {
         if (!may || waiting.filter(file -> file.chatId() == press.chatId()).isEmpty()) {
             return press.texts().get("send.taken");
         }
-        choose(transaction, waiting.get().key(), folder);
-        messages.put(
-                transaction,
-                waiting.get().messageKey(),
-                press.chatId(),
-                takes(waiting.get().name(), press.texts()));
+        Sent file = waiting.get();
+        String name = file.name();
+        if (keeps) {
+            for (int number = 2; isUsed(transaction, folder, name); number++) {
+                name = UsedNames.numbered(file.name(), number);
+            }
+            transaction.update("update sent_file set name = ? where seq = ?", name, file.number());
+        } else if (!replaces && wouldOverwrite(transaction, file, folder)) {
+            messages.put(transaction, file.messageKey(), press.chatId(), replaceOrKeep(file, folder, press.texts()));
+            return "";
+        }
+        choose(transaction, file.key(), folder);
+        messages.put(transaction, file.messageKey(), press.chatId(), takes(name, press.texts()));
         return "";
+    }
+
+    /** Contracts without a series overwrite unasked, as in earlier releases. A sender's file never overwrites. */
+    private boolean wouldOverwrite(Transaction transaction, Sent file, String folder) {
+        return datasets.named(folder).isPresent()
+                && datasets.contract(folder)
+                        .map(contract -> contract.series().isPresent())
+                        .orElse(true)
+                && transaction
+                        .first(
+                                "select sender from contact where telegram = ? and dataset = ?",
+                                row -> row.getString(1),
+                                file.userId(),
+                                folder)
+                        .isEmpty()
+                && isUsed(transaction, folder, file.name());
+    }
+
+    private boolean isUsed(Transaction transaction, String folder, String name) {
+        return names.isUsed(folder + "/" + name)
+                || transaction
+                        .first("select seq from sent_file where folder = ? and name = ?", row -> true, folder, name)
+                        .isPresent();
+    }
+
+    private Content.Text replaceOrKeep(Sent file, String folder, Texts texts) {
+        return new Content.Text(
+                new HtmlText(texts).text("📥 ").say("upload.same", file.name()).markup(),
+                List.of(List.of(
+                        new Button(texts.get("send.replace"), action(REPLACE, file.number(), folder)),
+                        new Button(texts.get("send.keep"), action(KEEP, file.number(), folder)))),
+                false);
     }
 
     private void choose(Transaction transaction, String key, String folder) {
@@ -182,12 +229,12 @@ public final class SentFiles implements DocumentAction, ButtonAction {
                 .orElseThrow();
         List<List<Button>> buttons = new ArrayList<>();
         offered.stream()
-                .filter(dataset -> Button.fits(action(number, dataset.dataset())))
+                .filter(dataset -> Button.fits(action(KEEP, number, dataset.dataset())))
                 .limit(MOST_BUTTONS)
                 .forEach(dataset -> buttons.add(List.of(new Button(
-                        UntrustedText.line(dataset.title(), LONGEST_LABEL), action(number, dataset.dataset())))));
+                        UntrustedText.line(dataset.title(), LONGEST_LABEL), action("", number, dataset.dataset())))));
         if (sent.person().seesAll()) {
-            buttons.add(List.of(new Button(sent.texts().get("send.new"), action(number, ""))));
+            buttons.add(List.of(new Button(sent.texts().get("send.new"), action("", number, ""))));
         }
         return new Content.Text(
                 new HtmlText(sent.texts())
@@ -200,17 +247,18 @@ public final class SentFiles implements DocumentAction, ButtonAction {
                 false);
     }
 
-    private String action(long number, String folder) {
-        return word() + ":" + number + ":" + folder;
+    private String action(String answer, long number, String folder) {
+        return word() + ":" + answer + number + ":" + folder;
     }
 
     private static Content.Text takes(String name, Texts texts) {
         return Content.Text.of(new HtmlText(texts).text("⏳ ").name(name).markup());
     }
 
-    private static Content.Text taken(Sent file, String name, Texts texts) {
-        HtmlText text = new HtmlText(texts).say(file.sender().isPresent() ? "contact.received" : "send.inbox", name);
-        return Content.Text.of((name.equals(file.name()) ? text : text.line().say("send.kept", file.name())).markup());
+    private static Content.Text taken(Sent file, Texts texts) {
+        return Content.Text.of(new HtmlText(texts)
+                .say(file.sender().isPresent() ? "contact.received" : "send.inbox", file.name())
+                .markup());
     }
 
     private static Content.Text notTaken(String name, String problem, Texts texts) {
@@ -240,35 +288,17 @@ public final class SentFiles implements DocumentAction, ButtonAction {
         Sent file = next.get();
         try (InputStream content = source.open(file.fileId())) {
             if (file.sender().isPresent()) {
-                end(file, file.name(), putOfSender(file, file.sender().get(), content));
+                end(file, putOfSender(file, file.sender().get(), content));
             } else {
-                end(file, put(file, content), Optional.empty());
+                inbox.put(file.folder().isEmpty() ? file.name() : file.folder() + "/" + file.name(), content);
+                end(file, Optional.empty());
             }
         } catch (UndeliverableException e) {
-            end(file, file.name(), Optional.of(String.valueOf(e.getMessage())));
+            end(file, Optional.of(String.valueOf(e.getMessage())));
         } catch (IOException e) {
             throw new UncheckedIOException("a file that was sent in a chat can't be put into the inbox now", e);
         }
         return Duration.ZERO;
-    }
-
-    /** Returns the name that the file got. In a series it replaces no other: whether its rows do is asked when they are known. */
-    private String put(Sent file, InputStream content) throws IOException {
-        String folder = file.folder().isEmpty() ? "" : file.folder() + "/";
-        Optional<DatasetContract> contract = datasets.contract(file.folder());
-        if (contract.isEmpty() && datasets.named(file.folder()).isPresent() && names.isUsed(folder + file.name())) {
-            throw new IOException("the contract of " + file.folder() + " is not read yet");
-        }
-        SenderInbox.SameName choice = contract.flatMap(DatasetContract::series).isPresent()
-                ? SenderInbox.SameName.KEEP_BOTH
-                : SenderInbox.SameName.REPLACE;
-        String path = names.claim(folder + file.name(), choice).orElseThrow();
-        try {
-            inbox.put(path, content);
-        } finally {
-            names.release(path);
-        }
-        return path.substring(folder.length());
     }
 
     /** Returns why the file is not taken. */
@@ -303,15 +333,15 @@ public final class SentFiles implements DocumentAction, ButtonAction {
                 Transaction.text(row, "sender"));
     }
 
-    private void end(Sent file, String name, Optional<String> problem) {
+    private void end(Sent file, Optional<String> problem) {
         database.change(transaction -> {
             Texts texts = messages.texts(transaction, file.chatId());
             messages.put(
                     transaction,
                     file.messageKey(),
                     file.chatId(),
-                    problem.map(why -> notTaken(file.name(), why, texts)).orElseGet(() -> taken(file, name, texts)));
-            records.sent(transaction, file.key(), file.userId(), file.folder() + "/" + name, problem);
+                    problem.map(why -> notTaken(file.name(), why, texts)).orElseGet(() -> taken(file, texts)));
+            records.sent(transaction, file.key(), file.userId(), file.folder() + "/" + file.name(), problem);
             transaction.update("delete from sent_file where seq = ?", file.number());
         });
     }
