@@ -99,8 +99,14 @@ final class Interventions {
         return next.filter(found -> found.status() == Status.ACCEPTED);
     }
 
-    /** Also ends the earlier edits that a renamed file had under its old name. */
+    /**
+     * Also ends the earlier edits that a renamed file had under its old name. Other rows that it overwrote there count again if that
+     * was still in doubt, since the doubt ends with it.
+     */
     void withdraw(Pending pending, String path) throws IOException {
+        List<Version> overwritten = pending.at(path).stream()
+                .flatMap(version -> Succession.doubtedLosses(pending, version).stream())
+                .toList();
         Set<String> lines = pending.at(path).stream()
                 .map(version -> version.decision().line())
                 .collect(Collectors.toSet());
@@ -109,6 +115,11 @@ final class Interventions {
                         || (other.status() != Status.ACCEPTED
                                 && lines.contains(other.decision().line()))))) {
             displacement.set(pending, version.id(), Status.WITHDRAWN, "");
+        }
+        for (Version version : overwritten) {
+            if (pending.get(version.id()).status() == Status.OVERWRITTEN) {
+                accept(pending, version);
+            }
         }
     }
 

@@ -45,6 +45,17 @@ class OlderContractCasesTest {
     }
 
     @Test
+    void bringsBackAnOverwrittenMonthWhenTheRenamedAmberFileIsWithdrawn(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask");
+        data.put("sales.csv", "2026-03-01,1");
+        data.put("sales.csv", "2026-04-01,2");
+        data.put("april.csv", "2026-04-01,2");
+        data.delete("sales.csv");
+        data.withdraw("april.csv");
+        assertThat(data.counting()).containsExactly("2026-03-01,1");
+    }
+
+    @Test
     void bringsBackOneEditWhenACopyThatWasPutBackIsLeftOut(@TempDir Path root) throws Exception {
         SmallDataset data = new SmallDataset(root, "id,amount", "reading: ask");
         data.put("a.csv", "1,1");

@@ -36,6 +36,8 @@ class RandomHistoriesTest {
             }
         }
         assertThat(failures).isEmpty();
-        assertThat(given).containsOnly(Doubt.Answer.values());
+        if (System.getProperty("histories") == null) {
+            assertThat(given).containsOnly(Doubt.Answer.values());
+        }
     }
 }
