@@ -1,5 +1,6 @@
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.dataset.Datasets
+@import io.landfall.bot.file.DigestFiles
 @import io.landfall.bot.file.FileGroup
 @import io.landfall.bot.file.page.FileList
 @import io.landfall.bot.file.FileView
@@ -14,6 +15,7 @@
 @param List<FileView> files
 @param FileList list
 @param long asking
+@param List<DigestFiles> backlogs
 @param Map<String, Boolean> dismissals
 @param Map<FileGroup, Integer> counts
 @param Map<String, String> arrived
@@ -43,6 +45,9 @@
     <label class="button">${texts.get("upload.folder")}<input id="chosen-folder" type="file" webkitdirectory></label>
     <span class="hint">${texts.get("upload.drop")}</span>
   </section>
+  @for(DigestFiles backlog : backlogs)
+    @template.backlog(texts = texts, files = backlog, title = datasets.title(backlog.dataset()))
+  @endfor
   @if(asking > 0)
     <p class="message"><a href="/questions">${texts.get("questions.waiting", asking)}</a></p>
   @endif

@@ -1,3 +1,4 @@
+@import io.landfall.bot.file.DigestFiles
 @import io.landfall.bot.overview.Needs
 @import io.landfall.bot.overview.OverviewTable
 @import io.landfall.bot.person.Person
@@ -15,11 +16,15 @@
 @param boolean isBehind
 @param Optional<String> failure
 @param Needs needs
+@param List<DigestFiles> backlogs
 @template.layout(texts = texts, person = person, title = contract.title(), assets = List.of("overview.css"), content = @`
   @if(!isPart)
     <p class="back"><a href="/datasets/${contract.dataset()}"><bdi>${contract.title()}</bdi></a></p>
     <h1>${texts.get("overview.title")}</h1>
   @endif
+  @for(DigestFiles backlog : backlogs)
+    @template.backlog(texts = texts, files = backlog, title = contract.title())
+  @endfor
   @if(shown.isPresent())
     !{OverviewTable table = shown.get();}
     <dl class="numbers headline" id="headline">

@@ -8,6 +8,7 @@ import io.landfall.bot.deployment.Deployments;
 import io.landfall.bot.event.EventReaction;
 import io.landfall.bot.event.TakeEvents;
 import io.landfall.bot.file.Attention;
+import io.landfall.bot.file.chat.Digests;
 import io.landfall.bot.file.chat.ReportNotifier;
 import io.landfall.bot.incoming.AnswerUpdates;
 import io.landfall.bot.incoming.StoreUpdates;
@@ -145,6 +146,11 @@ final class Bot implements AutoCloseable {
     /** Serves the pages on a port; 0 for any free one. */
     WebServer pages(int port) {
         return new WebServer(pages, parts.settings.web(), port);
+    }
+
+    /** The messages of backlogs. */
+    Digests digests() {
+        return parts.digests;
     }
 
     /** The messages that people see. */

@@ -110,7 +110,7 @@ final class BotParts {
         this.persons = new Persons(settings.allowed(), clock);
         this.records = new CommandRecords(clock);
         this.pending = new PendingCommands(messages, events, records, clock);
-        this.digests = new Digests(database, files, datasets, chats, messages);
+        this.digests = new Digests(database, datasets, chats, messages, clock);
         this.questions = new OpenQuestions(datasets, chats, messages);
         this.paused = new PausedDatasets();
         this.reports = new Reports(histories);

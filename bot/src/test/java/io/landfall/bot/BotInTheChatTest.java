@@ -79,11 +79,11 @@ class BotInTheChatTest {
         bot.take(TestEvents.arrived(broken), TestEvents.failed(broken, "header", "a column is missing"));
         bot.take(TestEvents.ready(
                 Optional.of(TestEvents.file("day-1.csv")), List.of(document("pdf")), Optional.empty()));
-        Message digest = await(message ->
+        Message progress = await(message ->
                 text(message).contains("Not taken: 1") && text(message).contains("1 report is in the outbox"));
+        Message digest = await(message -> text(message).contains("a column is missing"));
 
-        assertThat(text(digest)).startsWith("⚠️ 21 more files\nDaily climate").contains("✅ Stored: 20");
-        assertThat(fromBot()).hasSize(11);
+        assertThat(text(progress)).startsWith("⚠️ 31 files\nDaily climate").contains("✅ Stored: 30");
         List<InlineButton> buttons = digest.replyMarkup().orElseThrow().inlineKeyboard().stream()
                 .map(row -> row.get(0))
                 .toList();

@@ -267,7 +267,7 @@ public final class TestEvents {
         return asks(file, question);
     }
 
-    private static StageEvent asks(FileRef file, Question question) {
+    static StageEvent asks(FileRef file, Question question) {
         return StageEvent.ofFile(
                 file,
                 BEGIN.plusMillis(700),

@@ -28,7 +28,6 @@ public final class FileStates {
     private static final String KEEP = "insert into landed_file (file_key, file_id, dataset, name, " + CHANGING
             + ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict (file_key) do update set (" + CHANGING
             + ") = (" + CHANGING.replaceAll("\\w+", "excluded.$0") + ")";
-    private static final String DIGEST = " where file_key in (select file_key from first_seen where digest_key = ?)";
 
     /**
      * What was finished since a moment.
@@ -250,47 +249,6 @@ public final class FileStates {
                 row.getLong("failed"),
                 row.getLong("skipped"),
                 new RowCounts(row.getLong("was_read"), row.getLong("stored"), row.getLong("quarantined"), 0));
-    }
-
-    /** Datasets of the files that share a message. */
-    public List<String> datasets(Transaction transaction, String digestKey) {
-        return transaction.query(
-                "select distinct dataset from landed_file" + DIGEST + " order by dataset",
-                row -> row.getString(1),
-                digestKey);
-    }
-
-    /** The files of these datasets that share a message. */
-    public DigestFiles digest(Transaction transaction, String digestKey, List<String> datasets) {
-        String of = " from landed_file" + DIGEST + " and dataset in ("
-                + String.join(", ", Collections.nCopies(datasets.size(), "?")) + ")";
-        List<Object> arguments = new ArrayList<>(List.of(digestKey));
-        arguments.addAll(datasets);
-        List<FileState> attention = transaction.query(
-                "select body" + of + " and in_attention order by seq fetch first 5 rows only",
-                FileStates::read,
-                arguments.toArray());
-        return transaction
-                .first(
-                        "select count(*) filter (where stage <> 'WENT_ON') as files,"
-                                + " coalesce(sum(case when in_stored then 1 else 0 end), 0) as stored,"
-                                + " coalesce(sum(case when in_working or stage = 'WAITING' then 1 else 0 end), 0) as working,"
-                                + " coalesce(sum(case when stage = 'FAILED' then 1 else 0 end), 0) as failed,"
-                                + " count(*) filter (where stage = 'ASKING') as asking,"
-                                + " coalesce(sum(rows_stored), 0) as rows_stored,"
-                                + " coalesce(sum(rows_quarantined), 0) as rows_rejected" + of,
-                        row -> new DigestFiles(
-                                datasets,
-                                row.getLong("files"),
-                                row.getLong("stored"),
-                                row.getLong("working"),
-                                row.getLong("asking"),
-                                row.getLong("failed"),
-                                row.getLong("rows_stored"),
-                                row.getLong("rows_rejected"),
-                                attention),
-                        arguments.toArray())
-                .orElseThrow();
     }
 
     public static FileState read(ResultSet row) throws SQLException {

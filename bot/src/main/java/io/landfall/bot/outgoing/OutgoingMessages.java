@@ -7,6 +7,7 @@ import io.landfall.contract.json.Json;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -96,9 +97,29 @@ public final class OutgoingMessages {
 
     /** Changes a message if there is one. */
     public void edit(Transaction transaction, String key, long chatId, Content.Text content) {
-        if (transaction.exists("select 1 from outgoing_message where message_key = ?", key)) {
+        if (exists(transaction, key)) {
             put(transaction, key, chatId, content);
         }
+    }
+
+    public boolean exists(Transaction transaction, String key) {
+        return transaction.exists("select 1 from outgoing_message where message_key = ?", key);
+    }
+
+    /** Lets a new message wait for some time. */
+    public void delay(Transaction transaction, String key, Duration time) {
+        transaction.update(
+                "update outgoing_message set due_at = ? where message_key = ?",
+                clock.instant().plus(time),
+                key);
+    }
+
+    /** Gives up a message unless people see it; returns whether it did. One that is just being sent goes on as a sent one. */
+    public boolean cancel(Transaction transaction, String key) {
+        return transaction.update(
+                        "update outgoing_message set state = 'DROPPED' where message_key = ? and message_id is null",
+                        key)
+                > 0;
     }
 
     /** Gives a message another key, unless that is in use. */

@@ -7,6 +7,7 @@ import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.file.Attention;
+import io.landfall.bot.file.DigestFiles;
 import io.landfall.bot.schedule.DeliveryGrid;
 import io.landfall.bot.schedule.MissingFiles;
 import io.landfall.bot.totals.KeptTotals;
@@ -71,6 +72,7 @@ public final class OverviewPages implements WebFeature {
                                         skipped)),
                 "isBehind", known.isBehind(),
                 "failure", known.failure(),
+                "backlogs", DigestFiles.inProgress(transaction, contract.dataset()::equals),
                 "needs", needs(transaction, contract)));
         Pages.show(context, "overview", values);
     }

@@ -73,11 +73,11 @@ class TextsTest {
 
     @Test
     void usesThePluralsOfTheLanguage() {
-        assertThat(ENGLISH.get("digest", 1)).isEqualTo("1 more file");
-        assertThat(ENGLISH.get("digest", 1_234)).isEqualTo("1,234 more files");
-        assertThat(RUSSIAN.get("digest", 1)).isEqualTo("Ещё 1 файл");
-        assertThat(RUSSIAN.get("digest", 3)).isEqualTo("Ещё 3 файла");
-        assertThat(RUSSIAN.get("digest", 11)).isEqualTo("Ещё 11 файлов");
+        assertThat(ENGLISH.get("digest", 1)).isEqualTo("1 file");
+        assertThat(ENGLISH.get("digest", 1_234)).isEqualTo("1,234 files");
+        assertThat(RUSSIAN.get("digest", 1)).isEqualTo("1 файл");
+        assertThat(RUSSIAN.get("digest", 3)).isEqualTo("3 файла");
+        assertThat(RUSSIAN.get("digest", 11)).isEqualTo("11 файлов");
     }
 
     @Test

@@ -1,62 +1,131 @@
 package io.landfall.bot.file.chat;
 
 import io.landfall.bot.file.DigestFiles;
+import io.landfall.bot.file.DigestFiles.Failures;
+import io.landfall.bot.file.FileState;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.layout.Layout;
 import io.landfall.contract.text.UntrustedText;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The message of many files that came together. */
-final class DigestText {
-    private static final int LONGEST_LABEL = 40;
+/**
+ * The messages of a backlog.
+ *
+ * @param title what people call its dataset
+ * @param reports how many of the files have reports
+ * @param waiting the first file that waits to be taken, if one does
+ * @param toCheck the first files that count, but need a look
+ */
+record DigestText(
+        DigestFiles files,
+        String title,
+        int reports,
+        List<FileState> waiting,
+        List<Failures> failures,
+        List<FileState> toCheck) {
+    private static final int MAX_LABEL_LENGTH = 40;
+    private static final int BAR_LENGTH = 12;
 
-    private DigestText() {}
-
-    /**
-     * The message as it should look now.
-     *
-     * @param title what people call a dataset
-     * @param reports how many of the files have reports
-     */
-    static Content.Text of(DigestFiles files, UnaryOperator<String> title, int reports, Texts texts) {
+    /** The progress, and in the end the result. */
+    Content.Text progress(Texts texts) {
         if (files.all() == 0) {
-            return Content.Text.of(texts.get("question.closed"));
+            return Content.Text.of(texts.get("digest.ended"));
         }
-        HtmlText text = new HtmlText(texts)
-                .text(files.working() > 0 ? "⏳ " : files.attention().isEmpty() ? "✅ " : "⚠️ ")
-                .bold(texts.get("digest", files.all()))
-                .line()
-                .dataset(files.datasets().stream().map(title).collect(Collectors.joining(", ")))
-                .line()
-                .line();
+        HtmlText text = heading(mark(), texts.get("digest", files.all()), texts);
+        if (files.working() > 0) {
+            int filled = (int) (BAR_LENGTH * files.done() / files.all());
+            text.text("▰".repeat(filled) + "▱".repeat(BAR_LENGTH - filled) + " ")
+                    .say("digest.progress", files.done(), files.all())
+                    .line();
+        }
         write(text, "digest.stored", files.stored());
-        write(text, "digest.working", files.working());
+        write(text, "digest.amber", files.amber());
+        write(text, "digest.replaced", files.replaced());
         write(text, "digest.asking", files.asking());
         write(text, "digest.failed", files.failed());
-        write(text, "digest.skipped", files.all() - files.stored() - files.working() - files.asking() - files.failed());
-        text.line().say("digest.rows", files.rowsStored(), files.rowsRejected()).line();
-        if (reports > 0) {
-            text.say("digest.reports", reports).line();
+        write(text, "digest.skipped", files.skipped());
+        write(text, "digest.waiting", files.waiting());
+        List<List<Button>> buttons = new ArrayList<>();
+        for (FileState file : waiting) {
+            text.name(file.file().name())
+                    .text(": ")
+                    .sentence(file.waitsFor().orElseThrow())
+                    .line();
+            buttons.addAll(FileText.buttons(file, texts));
         }
-        if (!files.attention().isEmpty()) {
+        if (files.stored() > 0) {
+            text.line()
+                    .say("digest.rows", files.rowsStored(), files.rowsRejected())
+                    .line();
+        }
+        write(text, "digest.reports", reports);
+        if (!needsPerson() && !toCheck.isEmpty()) {
             text.line().say("digest.look").line();
+            toCheck.stream().map(DigestText::details).forEach(buttons::add);
         }
-        List<List<Button>> buttons = files.attention().stream()
-                .map(file -> List.of(new Button(
-                        UntrustedText.line(
-                                FileText.mark(file) + " " + file.file().name(), LONGEST_LABEL),
-                        DetailsButton.WORD + ":" + file.file().key())))
-                .toList();
         return new Content.Text(text.markup(), buttons, false);
     }
 
-    private static void write(HtmlText text, String key, long files) {
-        if (files > 0) {
-            text.say(key, files).line();
+    private String mark() {
+        if (files.working() > 0 || files.waiting() > 0) {
+            return "⏳";
+        }
+        return needsPerson() || files.asking() > 0 || !toCheck.isEmpty() ? "⚠️" : "✅";
+    }
+
+    /** Whether files failed or are amber. A change of a message makes no sound, so these get a second one. */
+    boolean needsPerson() {
+        return !failures.isEmpty() || files.amber() > 0;
+    }
+
+    /** The failures by their reasons, and the files to look at. */
+    Content.Text problems(Texts texts) {
+        if (!needsPerson()) {
+            return Content.Text.of(
+                    heading("✅", texts.get("digest.settled"), texts).markup());
+        }
+        HtmlText text = heading(failures.isEmpty() ? "⚠️" : "❌", texts.get("digest.problems"), texts);
+        for (Failures group : failures) {
+            text.say("digest.failed", group.count())
+                    .line()
+                    .name(group.first().file().name());
+            if (group.count() > 1) {
+                text.text(" ").say("more", group.count() - 1);
+            }
+            group.first().failed().ifPresent(failure -> text.line().sentence(failure.coded()));
+            text.line().line();
+        }
+        write(text, "digest.amber", files.amber());
+        text.say("digest.look");
+        return new Content.Text(
+                text.markup(),
+                Stream.concat(failures.stream().map(Failures::first), toCheck.stream())
+                        .map(DigestText::details)
+                        .toList(),
+                false);
+    }
+
+    private HtmlText heading(String mark, String words, Texts texts) {
+        HtmlText text = new HtmlText(texts).text(mark + " ").bold(words).line();
+        return files.dataset().equals(Layout.NO_DATASET)
+                ? text.line()
+                : text.dataset(title).line().line();
+    }
+
+    private static List<Button> details(FileState file) {
+        return List.of(new Button(
+                UntrustedText.line(FileText.mark(file) + " " + file.file().name(), MAX_LABEL_LENGTH),
+                DetailsButton.WORD + ":" + file.file().key()));
+    }
+
+    private static void write(HtmlText text, String key, long count) {
+        if (count > 0) {
+            text.say(key, count).line();
         }
     }
 }

@@ -3,76 +3,132 @@ package io.landfall.bot.file.chat;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
-import io.landfall.bot.file.FileState;
+import io.landfall.bot.file.DigestFiles;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.Chats;
 import io.landfall.bot.outgoing.OutgoingMessages;
+import io.landfall.bot.text.Texts;
 import io.landfall.contract.layout.FileRef;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
-/** One message for many files that come together: those after the first ten have none of their own. */
+/** Keeps one message for a backlog, which begins when more than ten files of a dataset come within ten seconds. */
 public final class Digests {
-    private static final int MOST_MESSAGES = 10;
+    private static final int MAX_SINGLE_FILES = 10;
     private static final Duration TOGETHER = Duration.ofSeconds(10);
 
-    /** Files that go on coming begin a new message after this time. */
-    private static final Duration LONGEST = Duration.ofMinutes(10);
+    /** A file that follows another so soon may be the beginning of a backlog, so its message waits a moment. */
+    private static final Duration AT_ONCE = Duration.ofSeconds(1);
+
+    private static final Duration DELAY = Duration.ofSeconds(2);
+
+    /** Files that go on coming begin a new backlog after this time. */
+    private static final Duration MAX_AGE = Duration.ofHours(1);
 
     private static final Duration BETWEEN_CHANGES = Duration.ofSeconds(1);
+    private static final int MAX_LISTED = 4;
 
     private final Database database;
-    private final FileStates files;
     private final Datasets datasets;
     private final Chats chats;
     private final OutgoingMessages messages;
+    private final Clock clock;
 
     /** Takes its parts. */
-    public Digests(Database database, FileStates files, Datasets datasets, Chats chats, OutgoingMessages messages) {
+    public Digests(Database database, Datasets datasets, Chats chats, OutgoingMessages messages, Clock clock) {
         this.database = database;
-        this.files = files;
         this.datasets = datasets;
         this.chats = chats;
         this.messages = messages;
+        this.clock = clock;
     }
 
-    private record Changed(String key, Instant beganAt, int reports) {}
+    private record Changed(String key, String dataset, Instant beganAt, int reports) {}
 
-    /** Decides how a file is shown that was seen for the first time. */
-    void begin(Transaction transaction, FileState file, Instant seenAt) {
+    private record Single(FileRef file, Instant seenAt) {}
+
+    /** Adds a generation that was seen for the first time to a backlog. Otherwise returns how long its own message should wait. */
+    Optional<Duration> begin(Transaction transaction, FileRef file, Instant seenAt) {
+        Optional<String> digest = continued(transaction, file).or(() -> open(transaction, file, seenAt));
+        List<Single> singles = digest.isPresent() ? List.of() : singles(transaction, file.dataset(), seenAt);
+        if (singles.size() >= MAX_SINGLE_FILES) {
+            gather(transaction, file, singles, seenAt);
+            digest = Optional.of(file.key());
+        }
         transaction.update(
-                "insert into first_seen (file_key, seen_at, digest_key) values (?, ?, ?)",
-                file.file().key(),
-                seenAt,
-                file.needsContract() ? Optional.empty() : digest(transaction, file.file(), seenAt));
-    }
-
-    private static Optional<String> digest(Transaction transaction, FileRef file, Instant seenAt) {
-        int together = transaction
-                .first(
-                        "select count(*) from first_seen where seen_at >= ?",
-                        row -> row.getInt(1),
-                        seenAt.minus(TOGETHER))
-                .orElse(0);
-        if (together < MOST_MESSAGES) {
+                "insert into first_seen (file_key, seen_at, digest_key) values (?, ?, ?)", file.key(), seenAt, digest);
+        if (digest.isPresent()) {
+            transaction.update(
+                    "update digest set changed = true, busy = true, last_seen_at = greatest(last_seen_at, ?) where digest_key = ?",
+                    seenAt,
+                    digest);
             return Optional.empty();
         }
-        Optional<String> open = transaction.first(
-                "select digest_key from digest where began_at >= ? order by began_at desc fetch first 1 rows only",
+        boolean follows = singles.stream().anyMatch(other -> other.seenAt().isAfter(seenAt.minus(AT_ONCE)));
+        return Optional.of(follows ? DELAY : Duration.ZERO);
+    }
+
+    /** A file that waited in a backlog goes on in it, however late the answer comes. */
+    private static Optional<String> continued(Transaction transaction, FileRef file) {
+        return transaction.first(
+                "select digest_key from landed_file f join first_seen using (file_key) join digest d using (digest_key)"
+                        + " where file_id = ? and d.dataset = f.dataset and (stage in ('WAITING', 'ASKING') or"
+                        + " (stage = 'WENT_ON' and file_key = ?)) order by seq desc limit 1",
                 row -> row.getString(1),
-                seenAt.minus(LONGEST));
-        if (open.isEmpty()) {
+                file.fileId(),
+                new FileRef(file.dataset(), file.fileId(), Math.max(1, file.generation() - 1), file.name()).key());
+    }
+
+    private static Optional<String> open(Transaction transaction, FileRef file, Instant seenAt) {
+        return transaction.first(
+                "select digest_key from digest where dataset = ? and began_at >= ? and (busy or last_seen_at >= ?)"
+                        + " order by began_at desc limit 1",
+                row -> row.getString(1),
+                file.dataset(),
+                seenAt.minus(MAX_AGE),
+                seenAt.minus(TOGETHER));
+    }
+
+    /** The recent files that have a message of their own, the earliest first. */
+    private static List<Single> singles(Transaction transaction, String dataset, Instant seenAt) {
+        return transaction.query(
+                "select body, seen_at from first_seen join landed_file using (file_key)"
+                        + " where seen_at >= ? and digest_key is null and dataset = ? order by seen_at, seq",
+                row -> new Single(
+                        FileStates.read(row).file(),
+                        Transaction.instant(row, "seen_at").orElseThrow()),
+                seenAt.minus(TOGETHER),
+                dataset);
+    }
+
+    /** Begins a backlog. The first message that was sent becomes its message, and those that were not are given up. */
+    private void gather(Transaction transaction, FileRef last, List<Single> singles, Instant seenAt) {
+        transaction.update(
+                "insert into digest (digest_key, dataset, began_at, reports, changed) values (?, ?, ?, 0, true)",
+                last.key(),
+                last.dataset(),
+                seenAt);
+        List<Long> chatIds = chats.subscribed(transaction, seenAt, last.dataset());
+        for (Single single : singles) {
             transaction.update(
-                    "insert into digest (digest_key, began_at, reports, changed) values (?, ?, 0, true)",
-                    file.key(),
-                    seenAt);
+                    "update first_seen set digest_key = ? where file_key = ?",
+                    last.key(),
+                    single.file().key());
+            for (long chatId : chatIds) {
+                String key = FileNotifier.messageKey(single.file(), chatId);
+                if (!messages.cancel(transaction, key)
+                        && !messages.exists(transaction, messageKey(last.key(), chatId))) {
+                    messages.rename(transaction, key, messageKey(last.key(), chatId));
+                }
+            }
         }
-        return open.or(() -> Optional.of(file.key()));
+    }
+
+    private static String messageKey(String digestKey, long chatId) {
+        return "digest:" + digestKey + ":" + chatId;
     }
 
     /** Whether a generation was ever shown. */
@@ -90,35 +146,19 @@ public final class Digests {
         transaction.update("update first_seen set digest_key = null where file_key = ?", earlier.key());
     }
 
-    /** Notes a change of a file; whether it has no message of its own. */
-    boolean change(Transaction transaction, FileRef file) {
-        return change(transaction, file, 0);
+    /** Notes a change of a file, if it is part of a backlog. */
+    void change(Transaction transaction, FileRef file) {
+        change(transaction, file, 0);
     }
 
-    /** Counts the report of a file; whether the file is one of many, whose reports are not sent one by one. */
+    /** Counts the report of a file; whether the file is part of a backlog, whose reports are not sent one by one. */
     public boolean addReport(Transaction transaction, FileRef file) {
-        if (change(transaction, file, 1)) {
-            return true;
-        }
-        // The first ten of many have messages, but so many reports help as little.
-        Optional<Instant> seenAt = transaction
-                .first(
-                        "select seen_at from first_seen where file_key = ?",
-                        row -> Transaction.instant(row, "seen_at"),
-                        file.key())
-                .flatMap(seen -> seen);
-        return seenAt.isPresent()
-                && transaction.update(
-                                "update digest set changed = true, reports = reports + 1"
-                                        + " where began_at >= ? and began_at <= ?",
-                                seenAt.get(),
-                                seenAt.get().plus(TOGETHER))
-                        > 0;
+        return change(transaction, file, 1);
     }
 
     private static boolean change(Transaction transaction, FileRef file, int reports) {
         return transaction.update(
-                        "update digest set changed = true, reports = reports + ? where digest_key ="
+                        "update digest set changed = true, busy = true, reports = reports + ? where digest_key ="
                                 + " (select digest_key from first_seen where file_key = ?)",
                         reports,
                         file.key())
@@ -129,9 +169,10 @@ public final class Digests {
     public Duration showChanged() {
         database.change(transaction -> transaction
                 .query(
-                        "select digest_key, began_at, reports from digest where changed",
+                        "select digest_key, dataset, began_at, reports from digest where changed and dataset is not null",
                         row -> new Changed(
                                 row.getString("digest_key"),
+                                row.getString("dataset"),
                                 Transaction.instant(row, "began_at").orElseThrow(),
                                 row.getInt("reports")))
                 .forEach(digest -> show(transaction, digest)));
@@ -139,21 +180,25 @@ public final class Digests {
     }
 
     private void show(Transaction transaction, Changed digest) {
-        transaction.update("update digest set changed = false where digest_key = ?", digest.key());
-        Map<Long, List<String>> wanted = new TreeMap<>();
-        for (String dataset : files.datasets(transaction, digest.key())) {
-            for (long chatId : chats.subscribed(transaction, digest.beganAt(), dataset)) {
-                wanted.computeIfAbsent(chatId, any -> new ArrayList<>()).add(dataset);
+        DigestFiles files = DigestFiles.read(transaction, digest.key(), digest.dataset());
+        transaction.update(
+                "update digest set changed = false, busy = ? where digest_key = ?", files.working() > 0, digest.key());
+        DigestText text = new DigestText(
+                files,
+                datasets.title(digest.dataset()),
+                digest.reports(),
+                files.waiting() > 0 ? files.firstWaiting(transaction, 1) : List.of(),
+                files.failed() > 0 ? files.failures(transaction, MAX_LISTED) : List.of(),
+                files.firstToCheck(transaction, MAX_LISTED));
+        for (long chatId : chats.subscribed(transaction, clock.instant(), digest.dataset())) {
+            String key = messageKey(digest.key(), chatId);
+            if (chats.isRecent(digest.beganAt()) || messages.exists(transaction, key)) {
+                Texts texts = messages.texts(transaction, chatId);
+                messages.put(transaction, key, chatId, text.progress(texts));
+                if (text.needsPerson() || messages.exists(transaction, "problems:" + key)) {
+                    messages.put(transaction, "problems:" + key, chatId, text.problems(texts));
+                }
             }
         }
-        wanted.forEach((chatId, some) -> messages.put(
-                transaction,
-                "digest:" + digest.key() + ":" + chatId,
-                chatId,
-                DigestText.of(
-                        files.digest(transaction, digest.key(), some),
-                        datasets::title,
-                        digest.reports(),
-                        messages.texts(transaction, chatId))));
     }
 }

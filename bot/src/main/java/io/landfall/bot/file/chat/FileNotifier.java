@@ -160,16 +160,13 @@ public final class FileNotifier implements EventReaction {
             takeOver(transaction, earlier.get(0).file(), file);
             edit(transaction, state);
         } else {
-            digests.begin(transaction, state, seen.get());
-            if (!digests.change(transaction, file)) {
+            digests.begin(transaction, file, seen.get()).ifPresent(delay -> {
                 for (long chatId : chats.subscribed(transaction, seen.get(), file.dataset())) {
-                    messages.put(
-                            transaction,
-                            messageKey(file, chatId),
-                            chatId,
-                            text(state, messages.texts(transaction, chatId)));
+                    String key = messageKey(file, chatId);
+                    messages.put(transaction, key, chatId, text(state, messages.texts(transaction, chatId)));
+                    messages.delay(transaction, key, delay);
                 }
-            }
+            });
         }
         questions.ask(transaction, state, seen.get());
         return true;
@@ -209,9 +206,7 @@ public final class FileNotifier implements EventReaction {
     }
 
     private void edit(Transaction transaction, FileState state) {
-        if (digests.change(transaction, state.file())) {
-            return;
-        }
+        digests.change(transaction, state.file());
         for (long chatId :
                 chats.subscribed(transaction, clock.instant(), state.file().dataset())) {
             String key = messageKey(state.file(), chatId);

@@ -275,7 +275,7 @@ public final class FileText {
         return buttons;
     }
 
-    private static List<List<Button>> buttons(FileState state, Texts texts) {
+    static List<List<Button>> buttons(FileState state, Texts texts) {
         if (state.waitsFor(WaitReason.NAME)) {
             return List.of(List.of(new Button(
                     texts.get("file.include"),

@@ -23,6 +23,9 @@ public final class OpenQuestions {
     /** With more open questions in a dataset, as after an upgrade, a doubt gets no message of its own. */
     private static final int MAX_MESSAGES = 10;
 
+    /** The message of the backlog counts the further ones. */
+    private static final int MAX_MESSAGES_OF_BACKLOG = 3;
+
     private final Datasets datasets;
     private final Chats chats;
     private final OutgoingMessages messages;
@@ -67,14 +70,24 @@ public final class OpenQuestions {
         String dataset = state.file().dataset();
         state.openQuestion()
                 .flatMap(any -> round(transaction, "file_key", state.file().key()))
-                .ifPresent(round -> {
-                    boolean isOneOfMany = state.doubt().isPresent()
-                            && transaction.exists(
-                                    "select distinct question_key from asking_file join landed_file using (file_key) where dataset = ? offset ? limit 1",
-                                    dataset,
-                                    MAX_MESSAGES);
-                    show(transaction, round, dataset, happened, !isOneOfMany);
-                });
+                .ifPresent(round -> show(transaction, round, dataset, happened, !isOneOfMany(transaction, state)));
+    }
+
+    private static boolean isOneOfMany(Transaction transaction, FileState state) {
+        boolean isInBacklog = transaction.exists(
+                "select 1 from first_seen where file_key = ? and digest_key is not null",
+                state.file().key());
+        return (isInBacklog
+                        && transaction.exists(
+                                "select distinct question_key from asking_file join first_seen using (file_key) where digest_key ="
+                                        + " (select digest_key from first_seen where file_key = ?) offset ? limit 1",
+                                state.file().key(),
+                                MAX_MESSAGES_OF_BACKLOG))
+                || (state.doubt().isPresent()
+                        && transaction.exists(
+                                "select distinct question_key from asking_file join landed_file using (file_key) where dataset = ? offset ? limit 1",
+                                state.file().dataset(),
+                                MAX_MESSAGES));
     }
 
     private static Optional<String> key(FileState state) {

@@ -7,6 +7,7 @@ import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.file.Attention;
+import io.landfall.bot.file.DigestFiles;
 import io.landfall.bot.file.FileGroup;
 import io.landfall.bot.file.FileState;
 import io.landfall.bot.file.FileStates;
@@ -142,6 +143,9 @@ public final class FilePages implements WebFeature {
                         new FileList(group, dataset, from, page.size() > PAGE ? from + PAGE : 0),
                         "asking",
                         database.inTransaction(transaction -> Attention.asking(transaction, person)),
+                        "backlogs",
+                        database.inTransaction(transaction -> DigestFiles.inProgress(
+                                transaction, name -> person.sees(name) && (dataset.isEmpty() || dataset.equals(name)))),
                         "dismissals",
                         database.inTransaction(transaction -> Attention.dismissals(
                                 transaction, page.stream().map(FileView::file).toList())),

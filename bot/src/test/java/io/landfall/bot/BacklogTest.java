@@ -1,0 +1,148 @@
+package io.landfall.bot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.bot.web.WebServer;
+import io.landfall.chat.Browser;
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+
+/** Many files at once, in the chat and on the page. */
+class BacklogTest {
+    private static final List<FileRef> FILES = IntStream.rangeClosed(10, 39)
+            .mapToObj(number -> TestEvents.file("day-" + number + ".csv"))
+            .toList();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void hasOneMessageFromTheProposalToTheLastFile() throws Exception {
+        try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT)) {
+            Function<FileRef, List<StageEvent>> waits = file -> List.of(
+                    TestEvents.waiting(file, 0, EventData.FileArrived.PROPOSED + file.dataset() + "' takes it"));
+            take(bot, FILES.subList(0, 1), waits);
+            take(bot, FILES.subList(1, 30), waits);
+            assertThat(messages(bot)).singleElement().asString().contains("30 files", "Waiting: 30", "accept");
+
+            bot.clock.pass(Duration.ofDays(3));
+            take(bot, FILES, file -> List.of(TestEvents.arrived(file)));
+            take(bot, FILES.subList(0, 10), TestEvents::wholeWay);
+            assertThat(messages(bot)).singleElement().asString().contains("▰▰▰▰▱▱▱▱▱▱▱▱ 10 of 30 files done");
+
+            take(bot, FILES.subList(10, 30), TestEvents::wholeWay);
+            assertThat(messages(bot))
+                    .singleElement()
+                    .asString()
+                    .contains("Stored: 30", "87,540 rows stored, 120 rejected")
+                    .doesNotContain("⏳", "▰");
+        }
+    }
+
+    @Test
+    void groupsFailuresByReasonAndAsksThreeQuestionsAtATime() throws Exception {
+        try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT)) {
+            take(bot, FILES, file -> List.of(TestEvents.arrived(file)));
+            take(bot, FILES.subList(0, 7), file -> List.of(TestEvents.failed(file, "header", "a column is missing")));
+            take(bot, FILES.subList(7, 9), file -> List.of(TestEvents.failed(file, "empty", "it has no rows")));
+            take(bot, FILES.subList(9, 30), file -> List.of(asks(file, FILES.indexOf(file) / 3)));
+
+            assertThat(messages(bot)).hasSize(5);
+            assertThat(messages(bot).get(0)).contains("Not taken: 9", "Waiting for an answer: 21 · /questions");
+            assertThat(messages(bot).get(1))
+                    .containsSubsequence("Not taken: 7", "day-10.csv", "6 more", "column is missing")
+                    .containsSubsequence("Not taken: 2", "day-17.csv", "has no rows");
+            assertThat(messages(bot).subList(2, 5)).allMatch(text -> text.contains("3 files wait for an answer"));
+        }
+    }
+
+    @Test
+    void aFileGoesOnInItsBacklogAfterALateAnswerButANewOneIsNews() throws Exception {
+        try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT)) {
+            List<FileRef> files = FILES.subList(0, 11);
+            take(bot, files, file -> List.of(TestEvents.arrived(file), asks(file, 1)));
+            int asking = messages(bot).size();
+
+            take(bot, files, file -> later(new FileRef(file.dataset(), file.fileId(), 2, file.name())));
+            assertThat(messages(bot)).hasSize(asking).anyMatch(text -> text.contains("Stored: 11"));
+
+            bot.clock.pass(Duration.ofHours(2));
+            take(bot, List.of(TestEvents.file("next.csv")), file -> List.of(at(bot, TestEvents.arrived(file))));
+            assertThat(messages(bot)).hasSize(asking + 1).last().asString().contains("next.csv");
+        }
+    }
+
+    @Test
+    void hasOneProgressBarOnThePageWhileItLasts() throws Exception {
+        try (Browser browser = Browser.start(folder.resolve("profile"), false);
+                LoneBot bot = new LoneBot(folder);
+                WebServer server = bot.bot.pages(0)) {
+            take(bot, FILES, file -> List.of(TestEvents.arrived(file)));
+            take(bot, FILES.subList(0, 11), TestEvents::wholeWay);
+            take(bot, FILES.subList(11, 12), file -> List.of(TestEvents.failed(file, "a column is missing")));
+            browser.driver().get("http://127.0.0.1:" + server.port() + "/");
+            for (String language : List.of("ru", "en")) {
+                browser.await("button[lang=" + language + "]").click();
+                browser.await("html[lang=" + language + "] .backlog progress[value='12'][max='30']");
+                assertThat(PageFit.problems(browser, "backlog-" + language)).isEmpty();
+            }
+            browser.await(".backlog a", "12 files need attention");
+
+            take(bot, FILES.subList(12, 30), TestEvents::wholeWay);
+            Eventually.holds(
+                    () -> browser.driver().findElements(By.className("backlog")).isEmpty());
+        }
+    }
+
+    private static void take(LoneBot bot, List<FileRef> files, Function<FileRef, List<StageEvent>> events)
+            throws InterruptedException {
+        files.forEach(file -> events.apply(file).forEach(bot.job::take));
+        bot.bot.digests().showChanged();
+        bot.show();
+    }
+
+    /** The last text of each message. */
+    private static List<String> messages(LoneBot bot) {
+        Map<Integer, String> texts = new TreeMap<>();
+        for (String shown : bot.messenger.shown) {
+            texts.put(Integer.valueOf(shown.replaceFirst("(?s).*? (\\d+):.*", "$1")), shown);
+        }
+        return List.copyOf(texts.values());
+    }
+
+    private static List<StageEvent> later(FileRef file) {
+        return TestEvents.wholeWay(file).stream()
+                .map(event -> StageEvent.ofFile(file, event.time().plus(Duration.ofMinutes(90)), event.data()))
+                .toList();
+    }
+
+    private static StageEvent at(LoneBot bot, StageEvent event) {
+        return new StageEvent(event.id(), event.key(), event.source(), bot.clock.instant(), 0, event.data());
+    }
+
+    private static StageEvent asks(FileRef file, int number) {
+        return TestEvents.asks(
+                file,
+                new Question(
+                        Question.Kind.DATE_ORDER,
+                        "day",
+                        "header " + number,
+                        Message.text("how does 01/02/2026 begin?"),
+                        List.of(
+                                new Question.Choice("DMY", Message.text("with the day")),
+                                new Question.Choice("MDY", Message.text("with the month")))));
+    }
+}
