@@ -84,7 +84,7 @@ final class UnitSteps {
                     .filter(version -> version.path().equals(file.fileId())
                             && version.stored().sha256().equals(entry.sha256())
                             && version.status() != Decision.Status.ERASED);
-            return held.isPresent() ? List.of(new Step.Reread(held.get().id(), fresh)) : arrive(fresh, answers);
+            return held.isPresent() ? List.of(new Step.Reread(held.get().id(), fresh)) : arrive(fresh, answers, false);
         }
         Optional<Version> repeated = entry.duplicateOf().flatMap(key -> repeated(entry, key));
         if (repeated.isPresent()) {
