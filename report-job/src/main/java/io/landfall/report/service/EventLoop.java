@@ -6,6 +6,7 @@ import io.landfall.contract.event.CloudEventCodec;
 import io.landfall.contract.event.CommandReader;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.report.service.WaitingRecords.Waiting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -22,11 +23,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -39,8 +42,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Processes events from Kafka one by one. During a long report the consumer continues to poll with paused partitions,
- * so that it stays in its group. Offsets are committed after the event is processed.
+ * Processes events from Kafka one by one. During a report the consumer reads ahead, so that it stays in its group and finds
+ * what people ask for meanwhile. Offsets are committed after the event is processed.
  */
 public final class EventLoop {
     private static final Logger LOG = LoggerFactory.getLogger(EventLoop.class);
@@ -63,7 +66,7 @@ public final class EventLoop {
     private final AtomicBoolean running = new AtomicBoolean(true);
     private final BlockingQueue<Runnable> calls = new LinkedBlockingQueue<>();
     private final Map<TopicPartition, @Nullable OffsetAndMetadata> committed = new HashMap<>();
-    private boolean busy;
+    private final WaitingRecords waiting = new WaitingRecords();
 
     EventLoop(Consumer<String, byte[]> consumer, ReportRequestHandler handler) {
         this.consumer = consumer;
@@ -87,7 +90,7 @@ public final class EventLoop {
                                 false,
                                 ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
                                 FETCH_WAIT_MILLIS,
-                                ConsumerConfig.MAX_POLL_RECORDS_CONFIG,
+                                ConsumerConfig.MAX_POLL_RECORDS_CONFIG, // a start serves a record in its turn first
                                 1,
                                 ConsumerConfig.METADATA_MAX_AGE_CONFIG,
                                 NOTICE_NEW_TOPICS_MILLIS,
@@ -107,8 +110,11 @@ public final class EventLoop {
                     new Assignment());
             long polls = 0;
             while (running.get()) {
-                for (ConsumerRecord<String, byte[]> record : consumer.poll(IDLE_POLL)) {
-                    serve(record, worker);
+                if (waiting.isEmpty()) {
+                    read(IDLE_POLL);
+                }
+                if (!waiting.isEmpty()) {
+                    serve(waiting.next(), worker);
                     polls = 0;
                 }
                 if (!consumer.assignment().isEmpty() && ++polls == POLLS_UNTIL_IDLE) {
@@ -126,16 +132,34 @@ public final class EventLoop {
         handler.close();
     }
 
-    private void serve(ConsumerRecord<String, byte[]> record, ExecutorService worker) {
-        Optional<StageEvent> event = decode(record);
-        if (event.isEmpty() || isServed(event.get(), new KeptAttempts(record), worker)) {
+    /** Returns whether a record came. */
+    private boolean read(Duration timeout) {
+        Map<Boolean, List<TopicPartition>> full =
+                consumer.assignment().stream().collect(Collectors.partitioningBy(waiting::isFull));
+        consumer.pause(full.getOrDefault(true, List.of()));
+        consumer.resume(full.getOrDefault(false, List.of()));
+        ConsumerRecords<String, byte[]> records = consumer.poll(timeout);
+        for (ConsumerRecord<String, byte[]> record : records) {
+            waiting.add(new Waiting(
+                    new TopicPartition(record.topic(), record.partition()), record.offset(), decode(record)));
+        }
+        return !records.isEmpty();
+    }
+
+    /** One that is served before its turn is served again after a restart, with the same result. */
+    private void serve(Waiting record, ExecutorService worker) {
+        boolean isInTurn = waiting.isOldest(record);
+        if (record.event().isPresent() && !isServed(record.event().get(), new KeptAttempts(record, isInTurn), worker)) {
+            running.set(false);
+        } else if (isInTurn) {
+            waiting.remove(record);
             commit(record, record.offset() + 1, Attempts.NONE);
+        } else {
+            waiting.markServed(record);
         }
     }
 
     private boolean isServed(StageEvent event, KeptAttempts attempts, ExecutorService worker) {
-        busy = true;
-        consumer.pause(consumer.assignment());
         FutureTask<Boolean> serving = new FutureTask<>(() -> handler.serve(event, attempts)) {
             @Override
             protected void done() {
@@ -145,8 +169,7 @@ public final class EventLoop {
         worker.execute(serving);
         try {
             while (running.get()) {
-                consumer.poll(Duration.ZERO);
-                Runnable call = calls.poll(POLL.toMillis(), TimeUnit.MILLISECONDS);
+                Runnable call = calls.poll(read(Duration.ZERO) ? 0 : POLL.toMillis(), TimeUnit.MILLISECONDS);
                 if (call != null) {
                     call.run();
                 }
@@ -166,15 +189,12 @@ public final class EventLoop {
             }
             LOG.error("skipped event {} because of an unexpected error", event.id(), e.getCause());
             return true;
-        } finally {
-            busy = false;
-            consumer.resume(consumer.assignment());
         }
     }
 
     /** Commits an offset. Retries while Kafka is unavailable. */
-    private void commit(ConsumerRecord<String, byte[]> record, long offset, Attempts attempts) {
-        TopicPartition partition = new TopicPartition(record.topic(), record.partition());
+    private void commit(Waiting record, long offset, Attempts attempts) {
+        TopicPartition partition = record.partition();
         boolean tries = true;
         while (tries) {
             try {
@@ -211,16 +231,18 @@ public final class EventLoop {
     }
 
     /**
-     * Stores attempts in the commit metadata of a record's offset. Only the loop's thread may use the consumer, so the
+     * Stores attempts in the commit metadata of a record's offset, unless it is served before its turn. Only the loop's thread may use the consumer, so the
      * worker passes its commits to it.
      */
     private final class KeptAttempts implements Attempts.Store {
-        private final ConsumerRecord<String, byte[]> record;
+        private final Waiting record;
+        private final boolean isInTurn;
         private volatile Attempts last;
 
-        KeptAttempts(ConsumerRecord<String, byte[]> record) {
+        KeptAttempts(Waiting record, boolean isInTurn) {
+            this.isInTurn = isInTurn;
             this.record = record;
-            OffsetAndMetadata before = committed.remove(new TopicPartition(record.topic(), record.partition()));
+            OffsetAndMetadata before = isInTurn ? committed.remove(record.partition()) : null;
             this.last = before != null && before.offset() == record.offset()
                     ? Attempts.of(before.metadata()).interrupted()
                     : Attempts.NONE;
@@ -234,6 +256,9 @@ public final class EventLoop {
         @Override
         public void keep(Attempts attempts) throws InterruptedException {
             last = attempts;
+            if (!isInTurn) {
+                return;
+            }
             FutureTask<Boolean> call = new FutureTask<>(() -> commit(record, record.offset(), attempts), true);
             calls.add(call);
             try {
@@ -245,7 +270,7 @@ public final class EventLoop {
 
         /** Called on shutdown: a running attempt doesn't count. */
         void cancel() {
-            if (last.running()) {
+            if (isInTurn && last.running()) {
                 commit(record, record.offset(), last.cancelled());
             }
         }
@@ -255,14 +280,12 @@ public final class EventLoop {
         @Override
         public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
             LOG.debug("revoked {}", partitions);
+            waiting.forget(partitions);
         }
 
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
             LOG.info("serving {}", partitions);
-            if (busy) {
-                consumer.pause(partitions);
-            }
             try {
                 committed.putAll(consumer.committed(Set.copyOf(partitions)));
             } catch (RetriableException e) {

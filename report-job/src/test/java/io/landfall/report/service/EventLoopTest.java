@@ -7,8 +7,10 @@ import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.kafka.CloudEventDeserializer;
 import io.cloudevents.kafka.CloudEventSerializer;
 import io.landfall.contract.event.CloudEventCodec;
+import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.report.ContractFolder;
 import io.landfall.report.job.ReportScope;
@@ -20,30 +22,39 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the loop on a real broker with fake reports. Each test must leave no unprocessed events. */
+/** Tests the loop on a real broker with fake reports. */
 class EventLoopTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Map<String, String> DAILY = Map.of("dataset", "climate-daily");
@@ -56,6 +67,22 @@ class EventLoopTest {
     static void startBroker(@TempDir Path folder) throws Exception {
         broker = KafkaBroker.start(folder);
         broker.create(Stream.of(EventType.values()).map(EventType::topic).toList());
+    }
+
+    /** A loop that is stopped leaves what it has not committed. */
+    @BeforeEach
+    void removeEarlierEvents() throws Exception {
+        try (Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, broker.address()))) {
+            Map<TopicPartition, RecordsToDelete> all = new HashMap<>();
+            admin.describeTopics(List.of(EventType.COMMAND.topic(), EventType.FILE_SEALED.topic()))
+                    .allTopicNames()
+                    .get()
+                    .forEach((name, topic) -> topic.partitions()
+                            .forEach(partition -> all.put(
+                                    new TopicPartition(name, partition.partition()),
+                                    RecordsToDelete.beforeOffset(-1))));
+            admin.deleteRecords(all).all().get();
+        }
     }
 
     @AfterAll
@@ -120,6 +147,50 @@ class EventLoopTest {
                 .containsSubsequence("heavy-result", "light-result");
         assertThat(tried).containsExactly("heavy", "heavy", "heavy", "light");
         stop(fourth);
+    }
+
+    @Test
+    void servesAPersonBeforeABacklogAndLosesNoneOfIt() throws Exception {
+        List<String> served = new CopyOnWriteArrayList<>();
+        List<StageEvent> backlog = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            backlog.add(SampleEvents.sealed(new FileRef("climate-daily", "%016x".formatted(i), 1, i + ".csv")));
+            backlog.add(SampleEvents.command("automatic-" + i, DAILY));
+        }
+        try (EventPublisher events = EventPublisher.onKafka(broker.address())) {
+            events.send(backlog);
+        }
+        AtomicInteger before = new AtomicInteger();
+        CountDownLatch begun = new CountDownLatch(1);
+        CountDownLatch person = new CountDownLatch(1);
+        ReportRequestHandler.Reports reports = request -> {
+            begun.countDown();
+            served.add(request.reportId("r"));
+            if (request.command().equals(Optional.of("web-urgent"))) {
+                person.countDown();
+            }
+            if (!person.await(500, TimeUnit.MILLISECONDS)) { // each report takes so long until the person's one is made
+                before.incrementAndGet();
+            }
+            return SampleEvents.ready(request);
+        };
+        Thread first = loop(reports);
+        await(begun);
+        send(SampleEvents.command("web-urgent", DAILY));
+        await(person);
+        stop(first);
+        assertThat(before).hasValueLessThan(50);
+
+        Thread second = loop(reports);
+        received(backlog.stream()
+                .map(event -> event.data() instanceof EventData.FileSealed sealed
+                        ? "climate-summary-" + sealed.file().key() + "-ready"
+                        : event.id() + "-result")
+                .toArray(String[]::new));
+        send(SampleEvents.command("automatic-last", DAILY));
+        received("automatic-last-result");
+        stop(second);
+        assertThat(Set.copyOf(served)).hasSize(202);
     }
 
     @Test
