@@ -5,6 +5,7 @@
 @import io.landfall.bot.file.page.FileOptions
 @import io.landfall.bot.file.FileView
 @import io.landfall.bot.text.Texts
+@import io.landfall.bot.report.ReportRequests
 @import io.landfall.bot.report.Reports
 @import io.landfall.bot.report.Standing
 @import io.landfall.contract.event.EventData.Document
@@ -23,6 +24,7 @@
 @param List<FileView> generations
 @param Optional<FileView> successor
 @param List<Standing> reports
+@param boolean hasPeriodReports
 @template.layout(texts = texts, person = person, title = file.file().name(), assets = List.of("picture.js", "picture.css"), content = @`
   <p class="back"><a href="/">${texts.get("files")}</a></p>
   <h1><bdi>${file.file().name()}</bdi></h1>
@@ -105,6 +107,12 @@
         @template.fields.link(texts = texts, person = person, report = made.report())
       @endfor
     </p>
+  @elseif(hasPeriodReports && file.known().countingRows() > 0)
+    <form class="actions" data-send="/reports" data-then="/reports">
+      <input type="hidden" name="dataset" value="${file.file().dataset()}">
+      <input type="hidden" name="files" value="${ReportRequests.pattern(file.file().name())}">
+      <button>${texts.get("report.of-file")}</button>
+    </form>
   @endif
   @if(file.counts() && file.rows().stored() > 0)
     @template.picture.section(texts = texts, dataset = file.file().dataset(), file = file.stored().key())

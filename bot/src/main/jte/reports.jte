@@ -1,13 +1,16 @@
 @import io.landfall.bot.person.Person
+@import io.landfall.bot.report.ReportRequests
 @import io.landfall.bot.report.Reports
 @import io.landfall.bot.report.Standing
 @import io.landfall.bot.text.Texts
+@import io.landfall.contract.command.Argument
 @import io.landfall.contract.event.EventData.Dataset
 @import io.landfall.contract.event.EventData.Document
 @import java.util.List
 @param Texts texts
 @param Person person
 @param List<Standing> reports
+@param List<ReportRequests.Waiting> waiting
 @param int next
 @param List<Dataset> datasets
 @template.layout(texts = texts, person = person, title = texts.get("reports"), content = @`
@@ -32,12 +35,21 @@
       @endfor
     </p>
   @endif
-  @if(reports.isEmpty())
+  @if(reports.isEmpty() && waiting.isEmpty())
     <p class="empty">${texts.get("no-reports")}</p>
   @else
     <table class="files">
       <thead><tr><th scope="col">${texts.get("report")}</th><th scope="col">${texts.get("days")}</th><th scope="col">${texts.get("documents")}</th><th scope="col">${texts.get("time")}</th></tr></thead>
       <tbody>
+        @for(ReportRequests.Waiting asked : waiting)
+          !{String name = asked.get(Argument.DATASET); String days = asked.day(Argument.FROM).map(texts::day).orElse("") + " … " + asked.day(Argument.TO).map(texts::day).orElse("");}
+          <tr class="working">
+            <td><bdi>${datasets.stream().filter(known -> known.dataset().equals(name) && !known.title().isEmpty()).map(Dataset::title).findFirst().orElse(name)}</bdi>@if(!asked.get(Argument.FILES).isEmpty())<small>${texts.get("report.some")}</small>@endif</td>
+            <td>${days.equals(" … ") ? texts.get("report.all") : days}</td>
+            <td><span class="state">${texts.get("report.waiting")}</span></td>
+            <td><time datetime="${texts.iso(asked.since())}">${texts.iso(asked.since())}</time></td>
+          </tr>
+        @endfor
         @for(Standing standing : reports)
         !{Reports.Made made = standing.made();}
           <tr>

@@ -197,6 +197,7 @@ final class Bot implements AutoCloseable {
         workers.add(BackgroundWorker.start("files", parts.fileCache.signal(), parts.fileCache::update));
         work("check-reports", checkReports()::checkNew);
         workers.add(BackgroundWorker.start("schedules", parts.datasets.changes(), parts.watchDatasets::look));
+        work("period-reports", parts.periodReports::look);
         work("forget-updates", answerUpdates::forgetOld);
         work("forget-events", takeEvents::forgetOld);
     }

@@ -28,6 +28,7 @@ import io.landfall.bot.receipt.SenderMessages;
 import io.landfall.bot.report.OutboxDocuments;
 import io.landfall.bot.report.ReportDeliveries;
 import io.landfall.bot.report.Reports;
+import io.landfall.bot.schedule.PeriodReports;
 import io.landfall.bot.schedule.WatchDatasets;
 import io.landfall.bot.totals.DatasetRemarks;
 import io.landfall.bot.totals.KeptFileTotals;
@@ -79,6 +80,7 @@ final class BotParts {
     final FileNotifier fileNotifier;
     final FileCache fileCache;
     final WatchDatasets watchDatasets;
+    final PeriodReports periodReports;
     final DatasetRemarks remarks;
     final KeptTotals totals;
     final KeptFileTotals fileTotals;
@@ -131,6 +133,7 @@ final class BotParts {
         SenderMessages toSenders = new SenderMessages(mails, messages);
         this.sendReceipts = new SendReceipts(database, datasets, receipts, toSenders, events, clock);
         this.reminders = new Reminders(database, datasets, totals, toSenders, clock);
+        this.periodReports = new PeriodReports(database, datasets, histories, hdfs, events, files, clock);
         this.watchDatasets = new WatchDatasets(database, datasets, hdfs, totals, changes::touch, events, files, clock);
 
         this.fileNotifier =

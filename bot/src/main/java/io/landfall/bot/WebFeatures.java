@@ -95,7 +95,8 @@ final class WebFeatures {
                         parts.reports,
                         parts.datasets,
                         new OutboxDocuments(parts.settings.outbox()),
-                        parts.webCommands),
+                        parts.webCommands,
+                        parts.clock),
                 new SystemPage(
                         parts.database,
                         parts.clock,

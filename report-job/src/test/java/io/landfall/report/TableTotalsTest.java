@@ -102,6 +102,18 @@ class TableTotalsTest {
     }
 
     @Test
+    void aReportOfOneFileNamesItsSenderWherePeriodsHaveReports(@TempDir Path folder) throws IOException {
+        OfficeSales sales = new OfficeSales(folder);
+        sales.contract(OfficeSales.CONTRACT.replace("language: en", "language: en, onChange: true, outbox: fileName"));
+        Extent south = new Extent(Optional.empty(), Optional.empty(), Optional.of("south-02.csv"), 1);
+
+        assertThat(sales.report(new ReportScope.PeriodReport("sales", south, "one")))
+                .anyMatch(line -> line.contains("Sales (South)"));
+        assertThat(folder.resolve("sales")).isDirectoryContaining("glob:**/Sales (South) 2026-02-10*.docx");
+        assertThat(sales.report(ALL)).noneMatch(line -> line.contains("Sales ("));
+    }
+
+    @Test
     void keepsTheTotalWithManyCategoriesAndCountsRowsIfNothingAddsUp(@TempDir Path folder) throws IOException {
         OfficeSales sales = new OfficeSales(folder);
         FileRef many = sales.send(

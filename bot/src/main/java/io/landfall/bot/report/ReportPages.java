@@ -11,6 +11,7 @@ import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.Visitors;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
+import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.Document;
@@ -20,6 +21,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,15 +36,22 @@ public final class ReportPages implements WebFeature {
     private final Datasets datasets;
     private final OutboxDocuments outbox;
     private final WebCommands commands;
+    private final Clock clock;
 
     /** Takes its parts. */
     public ReportPages(
-            Database database, Reports reports, Datasets datasets, OutboxDocuments outbox, WebCommands commands) {
+            Database database,
+            Reports reports,
+            Datasets datasets,
+            OutboxDocuments outbox,
+            WebCommands commands,
+            Clock clock) {
         this.database = database;
         this.reports = reports;
         this.datasets = datasets;
         this.outbox = outbox;
         this.commands = commands;
+        this.clock = clock;
     }
 
     @Override
@@ -67,6 +76,15 @@ public final class ReportPages implements WebFeature {
                 Map.of(
                         "reports",
                         newest.stream().limit(MAX_LISTED).toList(),
+                        "waiting",
+                        database
+                                .inTransaction(transaction -> ReportRequests.waiting(
+                                        transaction, clock.instant().minus(Standings.MAX_REPORT_TIME)))
+                                .stream()
+                                .filter(waiting ->
+                                        from == 0 && Visitors.of(context).sees(waiting.get(Argument.DATASET)))
+                                .limit(MAX_LISTED)
+                                .toList(),
                         "next",
                         newest.size() > MAX_LISTED ? from + MAX_LISTED : 0,
                         "datasets",

@@ -4,6 +4,7 @@ import io.landfall.bot.database.Transaction;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.OutgoingEvents;
 import io.landfall.bot.report.FormRecipients;
+import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
@@ -11,6 +12,8 @@ import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.form.saved.FormSchedule;
 import io.landfall.contract.form.saved.FormVersion;
+import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.internal.total.PeriodCommands;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.schedule.Delivery;
 import io.landfall.contract.schedule.Schedule;
@@ -20,6 +23,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Asks for the reports that contracts want at certain times. */
 final class AutomaticReports {
@@ -85,6 +89,40 @@ final class AutomaticReports {
                 ? days(contract, delivery.from(), delivery.to())
                 : days(contract, day(delivery.dueBefore()), day(now));
         ask(transaction, contract, "delivery " + delivery.from(), days, now);
+    }
+
+    /** Asks for the next revision of the report of a period, or of all days. */
+    void period(Transaction transaction, DatasetContract contract, Days days, Instant now) {
+        String prefix = periodPrefix(contract)
+                + FileRef.idOf(contract.dataset(), days.first() + "/" + days.last())
+                        .substring(0, 8) + "-";
+        Map<String, String> arguments = new TreeMap<>(
+                days.equals(Days.ALL)
+                        ? Map.of(DATASET, contract.dataset())
+                        : days(contract, days.first(), days.last()));
+        long earlier = asked(transaction, prefix);
+        if (earlier > 0) {
+            arguments.put(Argument.REVISION.key(), Long.toString(earlier + 1));
+        }
+        publish(transaction, prefix + now.toEpochMilli(), arguments, now);
+    }
+
+    boolean hasAskedForPeriods(Transaction transaction, DatasetContract contract) {
+        return asked(transaction, periodPrefix(contract)) > 0;
+    }
+
+    private static String periodPrefix(DatasetContract contract) {
+        return PeriodCommands.PREFIX + FileRef.idOf(contract.dataset(), "").substring(0, 8);
+    }
+
+    /** How many commands with such an id have given a report, or may yet. */
+    private static long asked(Transaction transaction, String prefix) {
+        return transaction
+                .first(
+                        "select count(*) from command_record where starts_with(command_id, ?) and coalesce(outcome, 'DONE') = 'DONE'",
+                        row -> row.getLong(1),
+                        prefix)
+                .orElseThrow();
     }
 
     /** Has reports made again of which a file changed, as soon as no changed file of the dataset is on its way. */

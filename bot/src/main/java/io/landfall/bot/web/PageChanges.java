@@ -3,6 +3,8 @@ package io.landfall.bot.web;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.event.EventReaction;
+import io.landfall.contract.command.Verb;
+import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.schedule.SteadyTime;
@@ -35,9 +37,15 @@ public final class PageChanges implements EventReaction, WebFeature {
 
     @Override
     public void react(Transaction transaction, StageEvent event) {
-        if (SHOWN.contains(event.type())) {
+        if (SHOWN.contains(event.type()) || changesWaitingReports(event)) {
             transaction.afterCommit(this::touch);
         }
+    }
+
+    private static boolean changesWaitingReports(StageEvent event) {
+        return event.data() instanceof EventData.Command command
+                ? command.verb().equals(Verb.REPORT.word())
+                : event.type() == EventType.COMMAND_RESULT && event.source().equals(StageEvent.REPORT_JOB);
     }
 
     /** Has open pages load again. */

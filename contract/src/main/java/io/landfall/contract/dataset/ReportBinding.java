@@ -37,13 +37,19 @@ public record ReportBinding(
      * @param onSeal of each file when it is sealed
      * @param onDelivery when all expected files of some days are there
      * @param schedule at certain times, of the days since the time before
+     * @param onChange of each period whose rows have changed, when no more files are on their way
      */
-    public record When(boolean onSeal, boolean onDelivery, Optional<Schedule> schedule) {
+    public record When(boolean onSeal, boolean onDelivery, Optional<Schedule> schedule, boolean onChange) {
         /** Of each file. */
         public static final When ON_SEAL = new When(true, false, Optional.empty());
 
         /** Only when somebody asks. */
         public static final When ASKED = new When(false, false, Optional.empty());
+
+        /** Without reports of changed periods. */
+        public When(boolean onSeal, boolean onDelivery, Optional<Schedule> schedule) {
+            this(onSeal, onDelivery, schedule, false);
+        }
     }
 
     /** Copies the maps. */

@@ -35,14 +35,16 @@ final class ReportBindingParser {
         if (onDelivery && !hasDeliveries) {
             problems.value(whole, "needs slaProperties that say which files are expected, and by when");
         }
+        boolean onChange = document.at(place.appendProperty("onChange")).asBoolean(false);
         ReportBinding binding = new ReportBinding(
                 document.text(place.appendProperty("form")).orElse(""),
                 scalars(document, place.appendProperty("columns")),
                 scalars(document, place.appendProperty("options")),
                 new ReportBinding.When(
-                        document.at(place.appendProperty("onSeal")).asBoolean(true),
+                        document.at(place.appendProperty("onSeal")).asBoolean(!onChange),
                         onDelivery,
-                        schedule(document, problems, place.appendProperty("schedule"))),
+                        schedule(document, problems, place.appendProperty("schedule")),
+                        onChange),
                 document.text(place.appendProperty("period")),
                 document.text(place.appendProperty("language")),
                 ReportNames.read(document.at(place)));

@@ -15,6 +15,7 @@ import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import io.landfall.report.curated.LedgerKeys;
 import io.landfall.report.curated.StoredRows;
 import io.landfall.report.form.ReportRefusedException;
@@ -52,6 +53,8 @@ public record ReportSource(
         Map<String, String> typed) {
     /** Channels that a form gets if the contract chooses none. */
     private static final int CHANNELS_UNLESS_CHOSEN = 6;
+
+    private static final int MAX_ORIGINS = 2;
 
     /** Checks what the contract says of the form. */
     public ReportSource {
@@ -102,6 +105,21 @@ public record ReportSource(
     /** What the contract calls things in all its reports. */
     public ReportNames names() {
         return contract.report().map(ReportBinding::names).orElse(ReportNames.NONE);
+    }
+
+    /** The dataset's title. Where periods have reports, one of chosen files names their senders, so that it is not taken for a period's. */
+    String title() {
+        String title = names().titleIn(language).orElse(contract.title());
+        if (extent.files().isEmpty()
+                || contract.report().filter(report -> report.when().onChange()).isEmpty()) {
+            return title;
+        }
+        List<String> origins = sealed().stream()
+                .map(file -> file.sender().isEmpty() ? file.name() : file.sender())
+                .distinct()
+                .sorted()
+                .toList();
+        return title + " (" + Phrases.first(origins, MAX_ORIGINS).in(language) + ")";
     }
 
     /** The fields of the form with their values. */

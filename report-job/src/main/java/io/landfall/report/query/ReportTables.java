@@ -317,9 +317,7 @@ final class ReportTables {
                         + " data_version STRING, revision INT, language STRING, from_day DATE, to_day DATE, change_number BIGINT",
                 List.of(RowFactory.create(
                         source.contract().dataset(),
-                        source.names()
-                                .titleIn(source.language())
-                                .orElse(source.contract().title()),
+                        source.title(),
                         String.join(", ", source.contractVersions()),
                         source.form().name(),
                         source.form().version(),

@@ -6,6 +6,7 @@ import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.form.saved.FormRefusedException;
 import io.landfall.contract.form.saved.FormSchedule;
+import io.landfall.contract.internal.total.PeriodCommands;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
@@ -167,7 +168,8 @@ public final class ReportRequestHandler {
             try {
                 List<StageEvent> answers = new ArrayList<>();
                 for (ReportReady report : outdated.of(changed.dataset())) {
-                    if (!report.commandId().orElse("").startsWith(FormSchedule.COMMAND_PREFIX)) {
+                    String origin = report.commandId().orElse("");
+                    if (!origin.startsWith(FormSchedule.COMMAND_PREFIX) && !origin.startsWith(PeriodCommands.PREFIX)) {
                         answers.add(ReportEvents.again(report, clock.instant()));
                     }
                 }

@@ -27,6 +27,7 @@ import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.layout.FileRef;
 import java.io.IOException;
@@ -221,6 +222,11 @@ public final class FilePages implements WebFeature {
                         state.needsConfirmation()
                                 ? database.inTransaction(transaction -> Attention.unusual(transaction, file.dataset()))
                                 : 0L,
+                        "hasPeriodReports",
+                        datasets.contract(file.dataset())
+                                .flatMap(DatasetContract::report)
+                                .filter(report -> report.when().onChange())
+                                .isPresent(),
                         "successor",
                         successor,
                         "file",

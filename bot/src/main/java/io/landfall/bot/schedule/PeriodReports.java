@@ -1,0 +1,163 @@
+package io.landfall.bot.schedule;
+
+import io.landfall.bot.database.Database;
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.dataset.Histories;
+import io.landfall.bot.file.FileGroup;
+import io.landfall.bot.file.FileStates;
+import io.landfall.bot.outgoing.OutgoingEvents;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.ledger.LedgerFiles;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Follows the changes of datasets with {@code onChange}, and has their periods reported when no more files are on their way. */
+public final class PeriodReports {
+    private static final Logger LOG = LoggerFactory.getLogger(PeriodReports.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** How long no further change must come after a single one. */
+    private static final Duration SHORT_REST = Duration.ofSeconds(2);
+
+    /** The same while files keep coming, as from a folder that is synchronised. */
+    private static final Duration LONG_REST = Duration.ofSeconds(30);
+
+    /** A dataset that never rests is reported so often. */
+    private static final Duration MAX_DELAY = Duration.ofHours(1);
+
+    private final Database database;
+    private final Datasets datasets;
+    private final Histories histories;
+    private final LedgerFiles hdfs;
+    private final FileStates files;
+    private final Clock clock;
+    private final Moments moments = new Moments();
+    private final AutomaticReports reports;
+    private final Map<String, Seen> seen = new HashMap<>();
+
+    /**
+     * The newest change of a dataset.
+     *
+     * @param versions how many the dataset has, by which an arrival is recognised
+     * @param arrival when the last one was seen
+     * @param first when the oldest change that is not reported was seen
+     * @param due when it is reported, unless another one follows; empty once it is
+     */
+    private record Seen(long number, int versions, Instant arrival, Instant first, Optional<Instant> due) {
+        private static final Seen NOTHING = new Seen(0, 0, Instant.EPOCH, Instant.EPOCH, Optional.empty());
+
+        private Seen then(DatasetState state, Instant now) {
+            if (state.number() == number) {
+                return this;
+            }
+            int count = state.versions().size();
+            boolean keepsComing = count > versions && now.isBefore(arrival.plus(LONG_REST));
+            Instant rested = now.plus(keepsComing ? LONG_REST : SHORT_REST);
+            return new Seen(
+                    state.number(),
+                    count,
+                    count > versions ? now : arrival,
+                    due.isPresent() ? first : now,
+                    Optional.of(due.filter(rested::isBefore).orElse(rested)));
+        }
+
+        private Seen dueAt(Optional<Instant> time, Instant now) {
+            return new Seen(number, versions, arrival, now, time);
+        }
+    }
+
+    /** Takes its parts. */
+    public PeriodReports(
+            Database database,
+            Datasets datasets,
+            Histories histories,
+            LedgerFiles hdfs,
+            OutgoingEvents events,
+            FileStates files,
+            Clock clock) {
+        this.database = database;
+        this.datasets = datasets;
+        this.histories = histories;
+        this.hdfs = hdfs;
+        this.files = files;
+        this.clock = clock;
+        this.reports = new AutomaticReports(events, files, moments);
+    }
+
+    /** Looks once; returns when to look again. One dataset that can't be read does not hold up the others. */
+    public Duration look() {
+        for (var dataset : datasets.all()) {
+            datasets.contract(dataset.dataset())
+                    .filter(contract -> contract.report()
+                            .filter(report -> report.when().onChange())
+                            .isPresent())
+                    .ifPresent(contract -> look(contract, clock.instant()));
+        }
+        return INTERVAL;
+    }
+
+    private void look(DatasetContract contract, Instant now) {
+        String dataset = contract.dataset();
+        Seen before = seen.getOrDefault(dataset, Seen.NOTHING);
+        Seen known = histories.read(dataset, state -> before.then(state, now)).orElse(before);
+        seen.put(dataset, known);
+        if (known.due().isEmpty()
+                || (now.isBefore(known.first().plus(MAX_DELAY))
+                        && (now.isBefore(known.due().get()) || isWorking(dataset)))) {
+            return;
+        }
+        try {
+            report(contract, known.number(), now);
+            seen.put(dataset, known.dueAt(Optional.empty(), now));
+        } catch (IOException e) {
+            LOG.warn("the changes of {} can't be read; trying again in {} s", dataset, LONG_REST.toSeconds(), e);
+            seen.put(dataset, known.dueAt(Optional.of(now.plus(LONG_REST)), now));
+        }
+    }
+
+    private boolean isWorking(String dataset) {
+        return database.inTransaction(files::counts)
+                        .getOrDefault(dataset, Map.of())
+                        .getOrDefault(FileGroup.WORKING, 0)
+                > 0;
+    }
+
+    private void report(DatasetContract contract, long newest, Instant now) throws IOException {
+        String dataset = contract.dataset();
+        String prefix = "reported:" + dataset + ":";
+        long reported = database.inTransaction(transaction -> moments.names(transaction, prefix)).stream()
+                .mapToLong(name -> Long.parseLong(name.substring(prefix.length())))
+                .max()
+                .orElse(0);
+        ChangedPeriods periods = new ChangedPeriods(contract);
+        History history = new History(hdfs, dataset);
+        for (long number = newest; number > reported && !periods.isBacklog(); number--) {
+            history.change(number).ifPresent(periods::add);
+        }
+        boolean isFirst = !database.inTransaction(transaction -> reports.hasAskedForPeriods(transaction, contract));
+        List<Days> due = histories
+                .read(dataset, state -> periods.reports(state, isFirst))
+                .orElseThrow();
+        database.change(transaction -> {
+            keep(transaction, prefix, newest, now);
+            due.forEach(days -> reports.period(transaction, contract, days, now));
+        });
+    }
+
+    private void keep(Transaction transaction, String prefix, long number, Instant now) {
+        moments.names(transaction, prefix).forEach(name -> moments.remove(transaction, name));
+        moments.keep(transaction, prefix + number, now);
+    }
+}
