@@ -125,7 +125,7 @@ final class DraftWriter {
                 "    value: {form: " + (isRecording ? "recording-summary" : ReportBinding.TABLE_FORM)
                         + (named.isEmpty() ? "" : ", columns: {" + String.join(", ", named) + "}")
                         + (DraftTotals.isRussian(columns) ? ", language: ru" : "")
-                        + (isRecording ? ", period: recording-overview" : "") + ", outbox: fileName}"));
+                        + (isRecording ? ", period: recording-overview" : ", onChange: true") + ", outbox: fileName}"));
         if (!isRecording) {
             lines.add(
                     "  - property: landfall.overview    # amounts and quantities are added up; prices, rates and readings are not");

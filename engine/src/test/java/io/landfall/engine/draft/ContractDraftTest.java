@@ -298,7 +298,7 @@ class ContractDraftTest {
                         .yaml())
                 .contains("{form: recording-summary, columns: {time: vremya, date: data}");
         assertThat(draft("sales.csv", "Дата;Время;Сумма;Количество\n" + dated).yaml())
-                .contains("{form: table-totals, columns: {time: data}", "outbox: fileName}");
+                .contains("{form: table-totals, columns: {time: data}", "onChange: true, outbox: fileName}");
     }
 
     @Test
