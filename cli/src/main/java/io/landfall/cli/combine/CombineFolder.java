@@ -80,6 +80,7 @@ final class CombineFolder {
                 }
             }
         }
+        interview.unseen().forEach(remarks.warnings::putIfAbsent);
         return new Result(tables, interview.decisions(), remarks, saved);
     }
 

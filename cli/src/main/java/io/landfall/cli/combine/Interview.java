@@ -14,11 +14,14 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Puts the questions of the draft and of the files to a person, or takes the recommended answers, or leaves them open. */
@@ -28,6 +31,7 @@ final class Interview implements Questions {
     private final BufferedReader keyboard;
     private final ProgressLine progress;
     private final List<Decision> decisions = new ArrayList<>();
+    private final Map<String, String> unseen = new TreeMap<>();
     private boolean isAnswered;
 
     enum Mode {
@@ -48,6 +52,11 @@ final class Interview implements Questions {
 
     List<Decision> decisions() {
         return List.copyOf(decisions);
+    }
+
+    /** Why files look unusual that were taken although no person has looked at them, by their names. */
+    Map<String, String> unseen() {
+        return Collections.unmodifiableMap(unseen);
     }
 
     @Override
@@ -107,6 +116,9 @@ final class Interview implements Questions {
                 progress.clear();
                 terminal.complain(terminal.bad(Terminal.plain(refusal.get().english())));
             } else {
+                if (mode == Mode.RECOMMENDED && open.question().kind() == Question.Kind.UNUSUAL) {
+                    open.files().forEach(file -> unseen.put(file.name(), open.text()));
+                }
                 decisions.add(
                         new Decision(open.text(), Optional.of(choice.label().english())));
             }
