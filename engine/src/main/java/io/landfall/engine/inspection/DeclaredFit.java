@@ -1,15 +1,18 @@
 package io.landfall.engine.inspection;
 
+import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect.HeaderLayout;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Fields;
 import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Lines;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
+import io.landfall.engine.layout.header.ColumnPresence;
 import io.landfall.engine.manifest.Header;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.manifest.LandedFile;
@@ -21,6 +24,7 @@ import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +75,7 @@ final class DeclaredFit {
                 declared.header(),
                 declared.entries(),
                 declared.ranges(),
-                declared.notes(),
+                notes(contract, declared),
                 List.of(),
                 Optional.of(new TableLayout(contract.format(), declared.charset(), List.of(table.get()), Map.of())),
                 Map.of());
@@ -91,6 +95,19 @@ final class DeclaredFit {
                 IDLE.offer(fit);
             }
         }
+    }
+
+    /** With the note on absent columns that the search would give. */
+    private static List<Message> notes(DatasetContract contract, Inspection declared) {
+        if (contract.reading().mode() != Mode.ASK || contract.format() != FileFormat.CSV) {
+            return declared.notes();
+        }
+        List<Column> absent = new ArrayList<>(contract.columns());
+        IntStream.of(Header.columnOfField(declared.header(), contract))
+                .forEach(column -> absent.remove(contract.columns().get(column)));
+        absent.removeIf(column -> !contract.reading().hasField(column));
+        return Stream.concat(declared.notes().stream(), ColumnPresence.noteOnOptional(absent).stream())
+                .toList();
     }
 
     private boolean holds(LandedFile file, Original original) throws IOException {
@@ -119,7 +136,7 @@ final class DeclaredFit {
                         .count();
         boolean isAllKnown = matched == columnOfField.length;
         boolean fits = contract.reading().mode() == Mode.ASK
-                ? isComplete
+                ? (isComplete || (header.present() && matched > 1))
                         && isAllKnown
                         && header.skipLines() == 0
                         && (!header.present() || contract.columns().stream().allMatch(column -> column.position() == 0))

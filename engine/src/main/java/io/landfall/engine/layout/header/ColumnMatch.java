@@ -87,10 +87,8 @@ public final class ColumnMatch {
         ColumnPresence.check(hasSchema ? absent : List.of(), unknown, frame.names(), contract)
                 .forEach(decisions::note);
         if (isOtherTable || !decisions.neverWaits()) {
-            noteAbsent(absent.stream()
-                    .filter(column -> column.presence() == Column.Presence.OPTIONAL && (hasSchema || isOtherTable))
-                    .map(Column::source)
-                    .toList());
+            ColumnPresence.noteOnOptional(hasSchema || isOtherTable ? absent : List.of())
+                    .ifPresent(decisions::note);
         }
         noteEqualHeaders();
         checkUnits();
@@ -138,12 +136,6 @@ public final class ColumnMatch {
                                 Decisions.listed(contract.columns().stream()
                                         .map(Column::source)
                                         .toList())));
-    }
-
-    private void noteAbsent(List<String> columns) {
-        if (!columns.isEmpty()) {
-            decisions.note(Message.of("reading.absent").with("columns", Decisions.listed(columns)));
-        }
     }
 
     private void noteOtherSpellings() {

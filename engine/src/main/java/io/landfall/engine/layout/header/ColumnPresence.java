@@ -6,9 +6,11 @@ import io.landfall.contract.dataset.FileRules.UnexpectedColumns;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.text.UntrustedText;
+import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Applies the rules of a contract for missing and unknown columns. */
 public final class ColumnPresence {
@@ -64,6 +66,17 @@ public final class ColumnPresence {
             notes.add(Message.of("note.unknown-columns").with("columns", listed(unexpected)));
         }
         return notes;
+    }
+
+    /** The note on the optional ones among the columns that a file lacks. */
+    public static Optional<Message> noteOnOptional(List<Column> absent) {
+        List<String> headers = absent.stream()
+                .filter(column -> column.presence() == Column.Presence.OPTIONAL)
+                .map(Column::source)
+                .toList();
+        return headers.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Message.of("reading.absent").with("columns", Decisions.listed(headers)));
     }
 
     private static List<Message> named(List<Column> columns, Column.Presence presence) {
