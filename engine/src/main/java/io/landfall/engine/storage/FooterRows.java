@@ -3,6 +3,7 @@ package io.landfall.engine.storage;
 import io.landfall.contract.json.Json;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** What a part says in its footer of the rows that it holds of each file: the key of a generation and their number. */
 final class FooterRows {
@@ -19,6 +20,11 @@ final class FooterRows {
     /** Rows of a generation. */
     long of(String key) {
         return rows.getOrDefault(key, 0L);
+    }
+
+    /** The key of the one generation that has rows, unless there are several. */
+    Optional<String> onlyFile() {
+        return rows.size() == 1 ? rows.keySet().stream().findFirst() : Optional.empty();
     }
 
     /** All rows. */

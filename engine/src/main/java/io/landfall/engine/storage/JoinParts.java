@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.apache.parquet.bytes.HeapByteBufferAllocator;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.ColumnWriteStore;
 import org.apache.parquet.column.ParquetProperties;
 import org.apache.parquet.column.page.PageWriter;
+import org.apache.parquet.column.statistics.LongStatistics;
 import org.apache.parquet.hadoop.ColumnChunkPageWriteStore;
 import org.apache.parquet.hadoop.ParquetFileWriter;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
@@ -40,6 +42,7 @@ public final class JoinParts {
 
     private final Hdfs hdfs;
     private final RowShape shape;
+    private final boolean hasSql;
     private final Map<String, CountingFile> files = new LinkedHashMap<>();
     private final Set<String> written = new LinkedHashSet<>();
     private final Set<String> paths = new LinkedHashSet<>();
@@ -51,6 +54,7 @@ public final class JoinParts {
     public JoinParts(Hdfs hdfs, DatasetContract contract, List<CountingFile> counting) throws IOException {
         this.hdfs = hdfs;
         this.shape = new RowShape(new Rules(contract));
+        this.hasSql = contract.sql().isPresent();
         for (CountingFile file : counting) {
             files.put(file.entry().file().key(), file);
             file.entry().parts(Part.Kind.CURATED).forEach(part -> paths.add(part.path()));
@@ -112,14 +116,29 @@ public final class JoinParts {
             this.bytes = bytes;
             this.index = index;
             this.block = part.footer().getBlocks().get(index);
-            long[] numbers = part.rowNumbers(index);
-            part.eachFile(index, (key, from, to) -> {
+            Optional<String> only = FooterRows.read(
+                            part.footer().getFileMetaData().getKeyValueMetaData())
+                    .onlyFile();
+            long[] numbers = only.flatMap(any -> consecutiveNumbers()).orElseGet(() -> part.rowNumbers(index));
+            PartColumns.FileRows adding = (key, from, to) -> {
                 CountingFile file = files.get(key);
                 if (file != null) {
                     origins.add(file, numbers, from, to);
                     written.add(key);
                 }
-            });
+            };
+            only.ifPresentOrElse(key -> adding.take(key, 0, numbers.length), () -> part.eachFile(index, adding));
+        }
+
+        /** The numbers of one file's rows, if the footer shows that none is left out. SQL may change their order. */
+        private Optional<long[]> consecutiveNumbers() {
+            return block.getColumns().stream()
+                    .filter(chunk -> !hasSql && chunk.getPath().toDotString().equals(PartSchema.ROW))
+                    .map(chunk -> (LongStatistics) chunk.getStatistics())
+                    .filter(rows -> rows.hasNonNullValue() && rows.getMax() - rows.getMin() + 1 == block.getRowCount())
+                    .map(rows ->
+                            LongStream.rangeClosed(rows.getMin(), rows.getMax()).toArray())
+                    .findFirst();
         }
 
         int write(ParquetFileWriter writer) throws IOException {
