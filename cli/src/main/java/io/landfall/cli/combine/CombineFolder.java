@@ -9,11 +9,13 @@ import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
+import io.landfall.engine.draft.FileKind;
 import io.landfall.engine.draft.FolderDraft;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.trial.LocalFile;
 import io.landfall.job.arrival.FolderAtRest;
 import io.landfall.job.direct.DirectJob;
+import io.landfall.publish.table.AnswerFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** One run: lists the folder, drafts its contracts, processes the files, settles the questions, and writes a table for each contract. */
@@ -35,6 +38,11 @@ final class CombineFolder {
     private final Interview interview;
     private final ProgressLine progress;
     private final Remarks remarks = new Remarks();
+
+    /** Files that are no tables. Each contract may take them as companions or checksums. */
+    private final Set<String> sideFiles = new TreeSet<>();
+
+    private final Set<String> usedSideFiles = new HashSet<>();
 
     /** A contract, and the files that it is for. */
     private record Plan(Document contract, Set<String> files) {}
@@ -55,6 +63,9 @@ final class CombineFolder {
             throws IOException, SQLException, InterruptedException {
         FolderAtRest files = new FolderAtRest(folder);
         List<String> names = inputs(files);
+        if (!AnswerFile.kind(out).equals("parquet")) {
+            loadDuckDb();
+        }
         List<Plan> plans = given.isPresent() ? List.of(new Plan(given.get(), Set.copyOf(names))) : draft(files, names);
         List<Table> tables = new ArrayList<>();
         List<Path> saved = new ArrayList<>();
@@ -80,8 +91,28 @@ final class CombineFolder {
                 }
             }
         }
+        sideFiles.removeAll(usedSideFiles);
+        sideFiles.forEach(name -> remarks.leftOut.put(name, "not a table"));
+        if (tables.isEmpty() && remarks.refused.isEmpty()) {
+            throw Refusal.wrongInput(Terminal.plain(folder + " has no tables to combine"));
+        }
         interview.unseen().forEach(remarks.warnings::putIfAbsent);
         return new Result(tables, interview.decisions(), remarks, saved);
+    }
+
+    /** It unpacks its library, which takes as long as all other work on a small folder. */
+    private static void loadDuckDb() {
+        Thread loading = new Thread(
+                () -> {
+                    try {
+                        Class.forName("org.duckdb.DuckDBNative");
+                    } catch (ClassNotFoundException e) {
+                        throw new IllegalStateException(e);
+                    }
+                },
+                "load DuckDB");
+        loading.setDaemon(true);
+        loading.start();
     }
 
     /** Refuses to write over a file of the folder, unless it is an earlier result. */
@@ -104,6 +135,7 @@ final class CombineFolder {
                 names.add(name);
             }
         }
+        names.stream().filter(FileKind::isDocument).forEach(sideFiles::add);
         if (names.isEmpty() && remarks.refused.isEmpty()) {
             throw Refusal.wrongInput(Terminal.plain(folder + " has no files to combine"));
         }
@@ -119,6 +151,9 @@ final class CombineFolder {
         FolderDraft draft = FolderDraft.of(String.valueOf(folder.getFileName()), sources, interview);
         draft.unfit()
                 .forEach(file -> remarks.refused.put(file.name(), file.reason().english()));
+        sideFiles.addAll(names);
+        draft.unfit().forEach(file -> sideFiles.remove(file.name()));
+        draft.proposals().forEach(proposal -> proposal.files().forEach(file -> sideFiles.remove(file.name())));
         return draft.proposals().stream()
                 .map(proposal -> new Plan(
                         new Document(
@@ -132,7 +167,7 @@ final class CombineFolder {
     private DatasetContract process(DirectJob job, FolderAtRest files, Plan plan)
             throws IOException, InterruptedException {
         DatasetContract contract = job.apply(plan.contract());
-        Set<String> names = new HashSet<>();
+        Set<String> names = new HashSet<>(sideFiles);
         for (String name : plan.files()) {
             if (CorrectionName.matches(contract.dataset(), name)) {
                 remarks.refused.put(name, "it has the name of corrections, which only a running Landfall takes");
@@ -141,7 +176,13 @@ final class CombineFolder {
             }
         }
         FolderAtRest.Arrivals arrivals = files.scan(contract, names);
-        arrivals.untaken().forEach((name, why) -> remarks.refused.put(name, why.english()));
+        arrivals.untaken().forEach((name, why) -> {
+            if (!sideFiles.contains(name)) {
+                remarks.refused.put(name, why.english());
+            }
+        });
+        names.removeAll(arrivals.untaken().keySet());
+        usedSideFiles.addAll(names);
         job.process(arrivals);
         interview.settle(job, contract.dataset());
         return job.contract(contract.dataset());

@@ -309,6 +309,32 @@ class CombineCommandTest {
     }
 
     @Test
+    void eachKindOfTableGetsAFileAndADescriptionIsNamed() throws IOException {
+        file("sales-03.csv", MARCH);
+        file("sales-04.csv", APRIL);
+        file("staff.csv", "Name,Room,Phone\nAda,north,12-1\nBob,south,12-2\n");
+        file("README.md", "# What these files are");
+
+        JsonNode result = combine(0, "--yes");
+
+        assertThat(lines("all.csv")).hasSize(6);
+        assertThat(lines(result.get("furtherTables").get(0).get("file").asText()))
+                .containsExactly(
+                        "Name,Room,Phone,_file,_line", "Ada,north,12-1,staff.csv,2", "Bob,south,12-2,staff.csv,3");
+        assertThat(texts(result.get("leftOut"))).containsExactly("README.md: not a table");
+    }
+
+    @Test
+    void aFileThatLacksAnOptionalColumnHasANoteAndEmptyCells() throws IOException {
+        file("march.csv", "Amount,Id,Day\n10.00,1,2026-03-01\n");
+
+        JsonNode result = combineWith(contract(), 0);
+
+        assertThat(lines("all.csv")).endsWith("1,2026-03-01,,10.00,march.csv,2");
+        assertThat(texts(result.get("notes"))).singleElement().asString().contains("not in the file", "'Note'");
+    }
+
+    @Test
     void theFolderStaysAsItIsAndNoTemporaryFileIsLeft() throws IOException {
         file("march.csv", MARCH);
         List<Path> before = stores();
