@@ -86,6 +86,27 @@ class FolderLifeTest {
     }
 
     @Test
+    void theSameFolderAndAnswersGiveTheSameRowsWithoutFlink(@TempDir Path scratch) throws Exception {
+        SalesFolder sales = sales(true);
+        sales.send("march.csv", MARCH);
+        sales.send("april.csv", APRIL + rows(4, 5, 28, 1) + "499,2026-04-31,7\n");
+        sales.send("more.csv", rows(3, 4, 6, 15));
+        sales.send("again.csv", rows(3, 1, 2, 11));
+        sales.send("z-copy.csv", MARCH);
+        sales.answer("again.csv", "refuse");
+        sales.answer("more.csv", "update");
+
+        try (DirectRun direct = sales.direct(scratch)) {
+            direct.answer("again.csv", "refuse");
+            direct.answer("more.csv", "update");
+
+            assertThat(direct.rows("id, day, amount, _file"))
+                    .hasSize(3 + 28 + 3)
+                    .containsExactlyInAnyOrderElementsOf(sales.counting("id, day, amount"));
+        }
+    }
+
+    @Test
     void theWithdrawalOfARenamedFileReachesBackToItsFirstArrival() throws Exception {
         SalesFolder sales = sales(true);
         LedgerEntry first = sales.send("draft.csv", MARCH);

@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -167,21 +168,33 @@ final class SalesFolder {
         return state.status(state.place(FileRef.idOf(dataset, name)).orElseThrow());
     }
 
-    /** The sum of the amounts that count, as DuckDB reads them from the parts. */
+    /** The sum of the amounts that count. */
     int total() throws Exception {
+        return counting("amount::INT").stream()
+                .mapToInt(row -> Integer.parseInt(row.substring(0, row.indexOf('|'))))
+                .sum();
+    }
+
+    /** Some columns and the file's name for each row that counts, as DuckDB reads them from the parts. */
+    List<String> counting(String columns) throws Exception {
         History history = History.read(hdfs, dataset);
-        int total = 0;
+        List<String> rows = new ArrayList<>();
         for (Map.Entry<String, LedgerEntry> each :
                 history.entries(history.state().counting()).entrySet()) {
             for (String row : RunningJob.query(
-                    "SELECT _row, amount::INT FROM " + job.parquet(each.getValue(), Part.Kind.CURATED))) {
-                String[] cells = row.split("\\|", -1);
-                total += history.state().ended(each.getKey()).contains(Long.parseLong(cells[0]))
-                        ? 0
-                        : Integer.parseInt(cells[1]);
+                    "SELECT _row, " + columns + " FROM " + job.parquet(each.getValue(), Part.Kind.CURATED))) {
+                String[] cells = row.split("\\|", 2);
+                if (!history.state().ended(each.getKey()).contains(Long.parseLong(cells[0]))) {
+                    rows.add(cells[1] + "|" + each.getValue().file().name());
+                }
             }
         }
-        return total;
+        return rows;
+    }
+
+    /** Processes the same folder under the same contract as {@code combine} does. */
+    DirectRun direct(Path scratch) throws Exception {
+        return new DirectRun(job.inbox().resolve(dataset), contract.getBytes(StandardCharsets.UTF_8), scratch);
     }
 
     /** Checks the total, that nothing is in doubt, and which files count for a program that reads only the ledger's files. */
