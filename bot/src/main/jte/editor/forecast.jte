@@ -44,6 +44,7 @@
       </div>
     @endif
     @if(forecast.rejected() > 0)<p>${texts.get("proposal.rejected", forecast.rejected())}</p>@endif
+    @template.editor.remarks("amber", texts.get("proposal.amber", forecast.amber().size()), texts, forecast.amber())
     @template.editor.remarks("lacking", texts.get("proposal.lacking", forecast.lacking().size()), texts, forecast.lacking())
   @endif
   @template.editor.remarks("unfit", texts.get("proposal.unfit", survey.unfit().size()), texts, survey.unfit())

@@ -258,7 +258,8 @@ final class EditorInTheBrowserTest {
                         Optional.of(new BigDecimal("900")),
                         Map.of("2026-06", new BigDecimal("250"), "2026-07", new BigDecimal("650")))),
                 1,
-                List.of(new Survey.Remark("Луч/июль 2.csv", Message.of("text.empty"))))));
+                List.of(new Survey.Remark("Луч/июль 2.csv", Message.of("text.empty"))),
+                List.of())));
         open(language, "/datasets/fields");
 
         assertThat(browser.await("#forecast .all").getText()).contains("42", "900");

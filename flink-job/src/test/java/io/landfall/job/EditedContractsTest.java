@@ -131,6 +131,7 @@ class EditedContractsTest {
         assertThat(ask("edit", "tver", Map.of("changes", json(Edit.of("vydach", Attribute.MAXIMUM, "100")))))
                 .contains("saved");
         assertThat(ask("propose", "tver", Map.of("rename", "vydach=loans"))).contains("1 of 2 rows");
+        assertThat(ask("try", "tver", Map.of())).contains("Rows that would count: 1; rejected: 1");
         assertThat(ask("accept", "tver", Map.of("title", "Книги"))).contains("knigi");
         assertThat(values("loans", job.closed("knigi", "Тверь 2026-01.csv", 1))).containsExactly("3");
         assertThat(inForce("knigi").title()).isEqualTo("Книги");

@@ -12,14 +12,21 @@ import java.util.Optional;
  * @param files how many of the newest files were processed; if that is not all, the figures are incomplete
  * @param rows those that count, by month
  * @param lacking the files whose rows are not in the figures, since they ask a question or are refused
+ * @param amber the files that are in the figures, and look unusual or doubtful
  */
 public record Forecast(
-        int files, Map<String, Long> rows, List<Figure> figures, long rejected, List<Survey.Remark> lacking) {
+        int files,
+        Map<String, Long> rows,
+        List<Figure> figures,
+        long rejected,
+        List<Survey.Remark> lacking,
+        List<Survey.Remark> amber) {
     /** Copies the collections. */
     public Forecast {
         rows = Map.copyOf(rows);
         figures = List.copyOf(figures);
         lacking = List.copyOf(lacking);
+        amber = List.copyOf(amber);
     }
 
     /**

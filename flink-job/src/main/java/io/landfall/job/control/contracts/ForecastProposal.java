@@ -14,6 +14,7 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ProposedContract;
@@ -148,9 +149,18 @@ final class ForecastProposal {
         History history = History.read(job.store(), contract.dataset());
         MonthTotals totals = new MonthTotals(job.store(), contract);
         long rejected = 0;
+        List<Survey.Remark> amber = new ArrayList<>();
         for (CountingFile file : job.counting(history)) {
             totals.add(file.version(), file.entry(), file.ended(), file.summary());
             rejected += file.entry().rows().quarantined();
+            if (history.state()
+                    .place(file.version().path())
+                    .map(history.state()::status)
+                    .equals(Optional.of(FileStatus.AMBER))) {
+                List<Message> reasons = new ArrayList<>(Unusual.of(file.entry()));
+                file.version().decision().doubt().ifPresent(doubt -> reasons.add(doubt.text()));
+                amber.add(new Survey.Remark(file.version().name(), Message.all(reasons)));
+            }
         }
         for (LedgerEntry entry : new Ledger(job.store()).newest(contract.dataset())) {
             need(history.state(), entry)
@@ -167,7 +177,8 @@ final class ForecastProposal {
                                 figure.measure().column(), figure.unit(), figure.total(), figure.months()))
                         .toList(),
                 rejected,
-                remarks);
+                remarks,
+                amber);
     }
 
     /** The question that a file would wait with, or the reason of its refusal. */

@@ -36,10 +36,14 @@ class ForecastProposalTest {
         Files.setLastModifiedTime(Files.writeString(rents.resolve("2026-06.csv"), JUNE), FileTime.fromMillis(0));
         Files.writeString(rents.resolve("2026-06 again.csv"), JUNE.replace(",8", ",9"));
         Files.writeString(rents.resolve("2026-07.csv"), "Day,Stall,Amount\n2026-07-10,Hill,30\n");
+        propose("arenda", "Аренда/2026-06.csv");
+    }
+
+    private void propose(String dataset, String path) throws IOException {
         ProposedContract empty = new ProposedContract(
-                "arenda",
+                dataset,
                 "",
-                "Аренда/2026-06.csv",
+                path,
                 0,
                 0,
                 new TableSample(List.of(), List.of(), 0),
@@ -48,7 +52,7 @@ class ForecastProposalTest {
                 Map.of(),
                 List.of());
         hdfs.write(
-                Layout.draft("arenda"),
+                Layout.draft(dataset),
                 Json.bytes(new DraftFromInbox(inbox, hdfs).again(empty, List.of(), Map.of(), Instant.now())));
     }
 
@@ -64,6 +68,23 @@ class ForecastProposalTest {
         assertThat(new ProposedContracts(hdfs).required("arenda").survey().flatMap(Survey::forecast))
                 .isPresent();
         assertThat(hdfs.names(Layout.LEDGER)).isEmpty();
+    }
+
+    @Test
+    void namesAnUnusualFileThatIsInTheFigures() throws Exception {
+        for (int month = 1; month <= 6; month++) {
+            StringBuilder rows = new StringBuilder("Day,Stall,Amount\n");
+            for (int day = 10; day < 28; day++) {
+                rows.append("2025-0" + month + "-" + day + ",Hill," + (day + month) * (month == 6 ? 10 : 1) + "\n");
+            }
+            Path file = Files.createDirectories(inbox.resolve("tolls")).resolve("2025-0" + month + ".csv");
+            Files.setLastModifiedTime(Files.writeString(file, rows), FileTime.fromMillis(1_000L * month));
+        }
+        propose("tolls", "tolls/2025-01.csv");
+
+        assertThat(new ForecastProposal(hdfs, inbox.toString()).of("tolls").amber())
+                .extracting(Survey.Remark::name)
+                .containsExactly("2025-06.csv");
     }
 
     @Test
