@@ -8,6 +8,9 @@
 @else
 <div class="question">
   @template.questionText(texts = texts, question = asked.question())
+  @if(asked.isAboutHeaders())
+    <p class="senders"><a href="/datasets/${asked.file().dataset()}/columns">${texts.get("editor.headers.open")}</a></p>
+  @endif
   !{boolean isDifference = asked.question().kind() == Question.Kind.REPLACES;}
   <div class="choices${isDifference ? " difference" : ""}">
     @for(int place = 0; place < asked.question().choices().size(); place++)

@@ -14,6 +14,10 @@ import io.landfall.contract.edit.EditWords;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.columns.ColumnChoices;
+import io.landfall.contract.internal.columns.HeaderTimeline;
+import io.landfall.contract.internal.columns.HeaderTimeline.Period;
+import io.landfall.contract.internal.columns.HeaderTimeline.Spelling;
 import io.landfall.contract.internal.proposal.Forecast;
 import io.landfall.contract.internal.proposal.Survey;
 import io.landfall.contract.json.Json;
@@ -29,9 +33,11 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -290,6 +296,52 @@ final class EditorInTheBrowserTest {
 
         browser.await("#notice", "Sent.");
         assertThat(folder.resolve("inbox/Bees/2026/may.csv")).hasContent("hive\n1\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "ru"})
+    void showsHeadersAgainstTimeAndSendsChangedMatches(String language) throws Exception {
+        LocalDate june = LocalDate.of(2026, 6, 30);
+        hdfs.write(
+                HeaderTimeline.path("harvest"),
+                new HeaderTimeline(
+                        List.of(
+                                new Period(june.minusMonths(3), june, 0),
+                                new Period(june.plusMonths(1), june.plusMonths(1), 1),
+                                new Period(june.plusMonths(2), june.plusMonths(3), 2)),
+                        List.of(
+                                new Spelling("День", "day", false, List.of(0, 1, 2), List.of("30.06.2026")),
+                                new Spelling("Номер талона", "ticket", false, List.of(0), List.of("Т-17", "Т-18")),
+                                new Spelling("Тонн", "tons", false, List.of(0, 1), List.of("41", "38", "40")),
+                                new Spelling("Примечание", "note", false, List.of(0, 1), List.of("сухое")),
+                                new Spelling("Номер талонов", "ticket", true, List.of(1, 2), List.of("Т-31", "Т-32")),
+                                new Spelling("Вес", "+", true, List.of(2), List.of("39", "42")),
+                                new Spelling("<i>Поле", "+", true, List.of(2), List.of("Дальнее", "<b>Луг"))),
+                        "column@1f",
+                        "proposed []",
+                        ""));
+
+        CompletableFuture<Void> opened = CompletableFuture.runAsync(() -> open(language, "/datasets/harvest/columns"));
+        assertThat(answer("match")).isEqualTo(Map.of("dataset", "harvest"));
+        opened.get();
+        assertThat(browser.await("#headers").getText()).contains("Т-17 · Т-18", "<i>Поле", "<b>Луг");
+        assertThat(new Select(browser.await("[name='header.Номер талонов']")).getOptions())
+                .extracting(option -> option.getDomAttribute("value"))
+                .containsExactly("ticket", "+", "-");
+        assertThat(PageFit.problems(browser, "columns-" + language)).isEmpty();
+        choose("[name='header.Вес']", "tons");
+        click("#headers button");
+
+        Map<String, String> answer = answer("answer");
+        assertThat(answer).containsEntry("question", "column@1f").containsEntry("choice", "proposed []");
+        assertThat(ColumnChoices.parse(answer.getOrDefault("changes", ""))
+                        .orElseThrow()
+                        .headers())
+                .containsExactlyInAnyOrder(
+                        new ColumnChoices.Header("Номер талонов", "ticket"),
+                        new ColumnChoices.Header("Вес", "tons"),
+                        new ColumnChoices.Header("<i>Поле", "+"));
+        browser.await("#drop");
     }
 
     @Test

@@ -67,6 +67,18 @@ class TitlesAndWiderNumbersTest extends PublishedRowsFixture {
         assertThat(read(comment)).containsExactly("It's 5 %? \\ {d}; --");
     }
 
+    @Test
+    void datesThatGetTimesOfDayStayInOneColumn() throws Exception {
+        publish(1, "{widen: true}");
+        List<String> values = List.of("DATE '2026-05-01'", "TIMESTAMP '2026-05-02 08:30:00'", "DATE '2026-05-03'");
+        for (int n = 0; n < values.size(); n++) {
+            send(n + ".csv", values.get(n) + " AS day");
+            round();
+        }
+        assertThat(read("SELECT day::text FROM landfall.wells_north ORDER BY day"))
+                .containsExactly("2026-05-01 00:00:00", "2026-05-02 08:30:00", "2026-05-03 00:00:00");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"{widen: true}", "{widen: true, sameKey: last}"})
     void numbersOfSeveralTypesStayInOneColumn(String rules) throws Exception {

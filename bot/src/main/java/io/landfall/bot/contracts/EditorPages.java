@@ -15,6 +15,8 @@ import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.event.EventData.CommandResult;
+import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.internal.columns.HeaderTimeline;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
@@ -28,7 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The editor of contracts and proposals, and the page that matches a proposal with an existing dataset. */
+/** The editor of contracts and proposals, and the pages that match the columns of a proposal, or of waiting files, with those of a dataset. */
 final class EditorPages implements WebFeature {
     private final ShownContracts contracts;
     private final LedgerFiles hdfs;
@@ -45,6 +47,8 @@ final class EditorPages implements WebFeature {
         routes.get("/datasets/{dataset}/edit", this::editor);
         routes.get("/datasets/{dataset}/match", this::showMatching);
         routes.post("/datasets/{dataset}/match", this::join);
+        routes.get("/datasets/{dataset}/columns", this::showHeaders);
+        routes.post("/datasets/{dataset}/columns", this::matchHeaders);
     }
 
     private void editor(Context context) throws IOException {
@@ -54,6 +58,42 @@ final class EditorPages implements WebFeature {
         Attributes values =
                 new Attributes(proposed.isPresent() ? proposed.get().document() : contracts.document(dataset));
         Pages.show(context, "editor/page", Map.of("form", new EditorForm(values, Pages.texts(context))));
+    }
+
+    /** The job collects the headers when the page is opened. The page then gets an address at which its updates send no command. */
+    private void showHeaders(Context context) throws IOException, InterruptedException {
+        String dataset = ShownContracts.dataset(context);
+        DatasetContract contract = new Attributes(contracts.document(dataset)).contract();
+        Optional<byte[]> json =
+                context.queryParam("collected") == null ? Optional.empty() : hdfs.read(HeaderTimeline.path(dataset));
+        Optional<CommandResult> result = json.isPresent()
+                ? Optional.empty()
+                : commands.read(context, Verb.MATCH.with(Argument.DATASET, dataset));
+        if (result.filter(done -> done.outcome() == Outcome.DONE).isPresent()) {
+            context.redirect("/datasets/" + dataset + "/columns?collected=true");
+            return;
+        }
+        Pages.show(
+                context,
+                "editor/columns",
+                Map.of(
+                        "headers",
+                        json.map(bytes -> new ShownHeaders(contract, Json.read(bytes, HeaderTimeline.class))),
+                        "message",
+                        result.map(CommandResult::coded)
+                                .map(Pages.texts(context)::said)
+                                .orElse("")));
+    }
+
+    private void matchHeaders(Context context) throws IOException, InterruptedException {
+        commands.answerForm(
+                context,
+                Verb.ANSWER
+                        .with(Argument.DATASET, ShownContracts.dataset(context))
+                        .with(
+                                Argument.CHANGES,
+                                Json.text(ShownHeaders.chosen(context.formParamMap())
+                                        .headers())));
     }
 
     private static String target(Context context) {

@@ -8,6 +8,7 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.InvalidEditException;
+import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
@@ -33,10 +34,10 @@ public record Matching(
         Map<String, String> known,
         Optional<TableSample> stored) {
     /** The choice for a column that the dataset gets. */
-    public static final String ADD = "+";
+    public static final String ADD = ColumnChoices.ADD;
 
     /** The choice for a column that is left out. */
-    public static final String LEAVE_OUT = "-";
+    public static final String LEAVE_OUT = ColumnChoices.LEAVE_OUT;
 
     private static final int EXAMPLES = 3;
     private static final int MAX_COMPARED = 50;

@@ -1,6 +1,8 @@
 package io.landfall.bot.file;
 
 import io.landfall.contract.answer.Choices;
+import io.landfall.contract.internal.columns.CodeQuestion;
+import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.layout.FileRef;
@@ -76,11 +78,19 @@ public record ShownQuestion(FileState first, List<FileRef> files, long count, bo
                 .orElseGet(() -> question().choices().get(place).label());
     }
 
-    /** Whether an answer can hold from now on. */
+    /** Whether it is about all changed columns, which the page can also match one by one. */
+    public boolean isAboutHeaders() {
+        return ColumnChoices.areAskedBy(question());
+    }
+
+    /** Whether an answer can hold from now on, and does not anyway, as one about the columns of all files does. */
     public boolean canLast(int place) {
         return first.doubt()
                 .map(doubt -> doubt.canLast(doubt.options().get(place).answer()))
                 .orElseGet(() -> !isDoubt()
+                        && !(shared
+                                && (isAboutHeaders()
+                                        || CodeQuestion.hasId(question().id())))
                         && Choices.canLast(question(), question().choices().get(place)));
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.contract.answer;
 
+import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
@@ -108,7 +109,9 @@ public record LastingAnswers(List<Lasting> answers) {
                 .filter(answer -> answer.alias().isEmpty()
                         && !answer.addsPattern()
                         && !answer.question().startsWith(Doubt.LASTING)
-                        && (answer.sender().isPresent() || answer.folder().equals(folderOf(name))))
+                        && (answer.sender().isPresent()
+                                || CodeQuestion.hasId(answer.question())
+                                || answer.folder().equals(folderOf(name))))
                 .collect(Collectors.toMap(Lasting::key, Lasting::choice));
     }
 
@@ -153,10 +156,11 @@ public record LastingAnswers(List<Lasting> answers) {
                 .toList();
     }
 
-    /** With an answer in place of an earlier one for its question and folder or sender. */
+    /** With an answer in place of an earlier one for its question and folder or sender. One answer about changed columns may give several aliases. */
     public LastingAnswers with(Lasting answer) {
-        LastingAnswers others =
-                without(old -> old.key().equals(answer.key()) && old.folder().equals(answer.folder()));
+        LastingAnswers others = without(old -> old.key().equals(answer.key())
+                && old.folder().equals(answer.folder())
+                && (old.alias().equals(answer.alias()) || !answer.question().startsWith("column@")));
         return new LastingAnswers(
                 Stream.concat(others.answers.stream(), Stream.of(answer)).toList());
     }

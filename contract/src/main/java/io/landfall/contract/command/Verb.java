@@ -81,7 +81,7 @@ public enum Verb {
     EDIT(JOB, SENDER, Message.of("verb.edit"), List.of(DATASET, CHANGES), List.of(CONTRACT), PAGE),
     REVERT(JOB, SENDER, Message.of("verb.revert"), List.of(DATASET), List.of(CONTRACT), PAGE),
     EXTEND(JOB, SENDER, Message.of("verb.extend"), List.of(DATASET, FILE_ID), List.of(LEAVE_OUT), PAGE),
-    MATCH(JOB, SENDER, Message.of("verb.match"), List.of(DATASET, PROPOSAL), List.of(), UNRECORDED),
+    MATCH(JOB, SENDER, Message.of("verb.match"), List.of(DATASET), List.of(PROPOSAL), UNRECORDED),
     JOIN(JOB, SENDER, Message.of("verb.join"), List.of(DATASET), List.of(PROPOSAL, NAME, CHANGES), PAGE),
     CHECK(JOB, ADMIN, Message.of("verb.check"), List.of(DATASET, LIST), List.of(), UNRECORDED),
     ANSWER(
@@ -89,7 +89,7 @@ public enum Verb {
             SENDER,
             Message.of("verb.answer"),
             List.of(DATASET, QUESTION, CHOICE),
-            List.of(FILE_ID, LASTING),
+            List.of(FILE_ID, LASTING, CHANGES),
             TERMINAL),
     REOPEN(JOB, SENDER, Message.of("verb.reopen"), List.of(DATASET), List.of(FILE_ID, QUESTION, ALL_FILES)),
     CONFIRM(JOB, SENDER, Message.of("verb.confirm"), List.of(DATASET), List.of(FILE_ID, ALL_FILES), TERMINAL, PAGE),

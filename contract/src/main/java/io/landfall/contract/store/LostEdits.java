@@ -44,7 +44,7 @@ final class LostEdits {
                         0,
                         0,
                         "document",
-                        "lacks changes that were made on the web page: "
+                        "lacks changes that were made on the web page or by arriving files: "
                                 + Phrases.first(lost, MAX_NAMED).english()
                                 + ". To keep them, start from what ./landfall contracts " + dataset
                                 + " prints; to discard them, use ./landfall apply --overwrite"));

@@ -7,6 +7,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.decision.Surroundings;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
@@ -42,6 +43,7 @@ public final class InspectContent {
     private final DatasetContract contract;
     private final long rangeBytes;
     private final Map<String, String> answers;
+    private final Surroundings surroundings;
 
     /** Inspects without answers. */
     public InspectContent(DatasetContract contract, long rangeBytes) {
@@ -50,6 +52,13 @@ public final class InspectContent {
 
     /** Inspects with answers, by the ids of their questions. */
     public InspectContent(DatasetContract contract, long rangeBytes, Map<String, String> answers) {
+        this(contract, rangeBytes, answers, Surroundings.NONE);
+    }
+
+    /** The same with evidence beside the file. */
+    public InspectContent(
+            DatasetContract contract, long rangeBytes, Map<String, String> answers, Surroundings surroundings) {
+        this.surroundings = surroundings;
         this.contract = contract;
         this.rangeBytes = rangeBytes;
         this.answers = Map.copyOf(answers);
@@ -80,8 +89,10 @@ public final class InspectContent {
             ZipContent zip = new ZipContent(contract);
             List<Container.Entry> data = zip.data(container);
             Optional<Inspection> large = sampled(original, container, data);
-            return zip.around(
-                    large.isPresent() ? large.get() : whole(original, container, data, new Decisions(answers, asker)));
+            Inspection found = large.isPresent()
+                    ? large.get()
+                    : whole(original, container, data, new Decisions(answers, asker, surroundings));
+            return zip.around(found).needing(found.growth());
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
         } catch (IllegalArgumentException

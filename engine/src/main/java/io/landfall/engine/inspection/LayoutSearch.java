@@ -88,7 +88,8 @@ final class LayoutSearch {
                             Decisions.listed(
                                     unread.stream().map(Container.Entry::name).toList())));
         }
-        return tables.inspection(decisions.used(), decisions.notes(), parameters);
+        return tables.inspection(decisions.used(), decisions.notes(), parameters)
+                .needing(decisions.growth());
     }
 
     private void add(Container.Entry entry, TableFinder finder) throws IOException {

@@ -3,6 +3,8 @@ package io.landfall.engine.inspection;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.reading.TableLayout;
+import io.landfall.engine.date.NamedPeriod;
+import io.landfall.engine.layout.decision.Surroundings;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.format.source.Original;
@@ -33,7 +35,12 @@ public final class LocalInspection {
                 original,
                 arrivedAt,
                 parameters,
-                new InspectContent(contract, Long.MAX_VALUE).inspect(original));
+                new InspectContent(
+                                contract,
+                                Long.MAX_VALUE,
+                                Map.of(),
+                                new Surroundings(NamedPeriod.containing(contract, name), Map::of))
+                        .inspect(original));
     }
 
     /** The same by a pinned layout; without one, as the contract declares. */

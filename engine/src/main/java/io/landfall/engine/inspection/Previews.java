@@ -3,6 +3,7 @@ package io.landfall.engine.inspection;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules;
+import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.reading.Question;
@@ -46,11 +47,18 @@ final class Previews {
         }
         List<Column> columns = contract.columns();
         Object asked = question.text().values().getOrDefault("column", "");
+        List<String> renamed = question.choices().stream()
+                .filter(any -> ColumnChoices.areAskedBy(question))
+                .flatMap(choice -> ColumnChoices.parse(choice.value()).stream())
+                .flatMap(choices -> choices.renames().stream())
+                .map(ColumnChoices.Header::column)
+                .toList();
         List<Integer> shown = IntStream.range(0, columns.size())
                 .filter(index -> columns.get(index).fromName().isEmpty())
                 .boxed()
                 .sorted(Comparator.comparing(
-                        index -> !columns.get(index).source().equals(asked)))
+                        index -> !columns.get(index).source().equals(asked)
+                                && !renamed.contains(columns.get(index).name())))
                 .limit(MAX_COLUMNS)
                 .sorted()
                 .toList();

@@ -225,7 +225,8 @@ final class SampledText {
             }
         });
         return Optional.of(
-                tables.inspection(used, decisions.notes(), text.matched().parameters()));
+                tables.inspection(used, decisions.notes(), text.matched().parameters())
+                        .needing(decisions.growth()));
     }
 
     private List<Row> lastRows(CsvDialect dialect, int wanted) throws IOException {

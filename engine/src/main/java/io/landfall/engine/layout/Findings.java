@@ -2,8 +2,13 @@ package io.landfall.engine.layout;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.FileRules.UnusualFile;
 import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.internal.columns.CodeQuestion;
+import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
@@ -29,11 +34,13 @@ import java.util.function.Consumer;
  * @param sums of the fields that the file's total has, by their numbers from 0
  * @param doubt the first line that contradicts the layout
  * @param replaced how many cells each replacement changed, by its index
+ * @param zeros of the columns that have numbers with leading zeros, by their indexes
  */
 public record Findings(
         Map<Integer, ColumnSum> sums,
         Optional<Doubt> doubt,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<Integer, Long> replaced) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<Integer, Long> replaced,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<Integer, Zeros> zeros) {
     /** Nothing. */
     public static final Findings NONE = new Findings(Map.of(), Optional.empty());
 
@@ -42,10 +49,30 @@ public record Findings(
     /** A line that may be no row, or is written in another way. */
     public record Doubt(long line, String text) {}
 
+    /**
+     * How the numbers of such a column are written.
+     *
+     * @param padded the longest one with a leading zero
+     * @param shortest the length of the shortest one in the same batches
+     */
+    public record Zeros(String padded, int shortest) {
+        Zeros plus(Zeros later) {
+            return new Zeros(
+                    later.padded.length() > padded.length() ? later.padded : padded,
+                    Math.min(shortest, later.shortest));
+        }
+    }
+
     /** Copies the maps. */
     public Findings {
         sums = Map.copyOf(sums);
         replaced = Map.copyOf(replaced);
+        zeros = Map.copyOf(zeros);
+    }
+
+    /** Without leading zeros. */
+    public Findings(Map<Integer, ColumnSum> sums, Optional<Doubt> doubt, Map<Integer, Long> replaced) {
+        this(sums, doubt, replaced, Map.of());
     }
 
     /** Without replaced cells. */
@@ -65,7 +92,37 @@ public record Findings(
         later.sums.forEach((field, sum) -> both.merge(field, sum, ColumnSum::plus));
         Map<Integer, Long> cells = new HashMap<>(replaced);
         later.replaced.forEach((index, count) -> cells.merge(index, count, Long::sum));
-        return new Findings(both, doubt.or(later::doubt), cells);
+        Map<Integer, Zeros> widths = new HashMap<>(zeros);
+        later.zeros.forEach((column, found) -> widths.merge(column, found, Zeros::plus));
+        return new Findings(both, doubt.or(later::doubt), cells, widths);
+    }
+
+    /**
+     * Decides about numbers with leading zeros, which may be codes. A contract whose types follow its files asks. Under any other,
+     * a file is amber if such numbers stand beside shorter ones; zeros that fill a fixed width join no two values.
+     *
+     * @throws UnreadableFileException with a question
+     */
+    public void judgeZeros(DatasetContract contract, Map<String, String> answers, Consumer<Message> notes)
+            throws UnreadableFileException {
+        Decisions decisions = new Decisions(answers, Decisions.Asker.WAIT);
+        for (Map.Entry<Integer, Zeros> each : new TreeMap<>(zeros).entrySet()) {
+            Column column = contract.columns().get(each.getKey());
+            String padded = each.getValue().padded();
+            if (column.pattern().isPresent()) {
+                continue;
+            }
+            if (Growth.isAllowedBy(contract)) {
+                decisions.decide(CodeQuestion.about(column, padded));
+            } else if (each.getValue().shortest() < padded.length()
+                    && contract.fileRules().unusual() != UnusualFile.IGNORE
+                    && !answers.containsValue(Unusual.FINE)) {
+                decisions.note(Message.of("unusual.leading-zeros")
+                        .with("column", column.title())
+                        .with("example", padded));
+            }
+        }
+        decisions.notes().forEach(notes);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.landfall.engine.layout;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Fields;
 import io.landfall.contract.reading.LeftOut;
@@ -45,9 +46,9 @@ public final class TableFinder {
     private final Decisions decisions;
     private final ColumnNames names;
 
-    /** A frame with its rows of units, and the column of each field. */
+    /** A frame with its rows of units, the column of each field, and the fields that the contract does not name. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Columns(Frame frame, int[] ofField) {}
+    private record Columns(Frame frame, int[] ofField, List<Integer> unknown) {}
 
     /** What a text or a sheet is like above its body; see {@link TextHead}. */
     private record Source(int entry, Syntax syntax, long firstLine, boolean asDeclared) {}
@@ -55,11 +56,11 @@ public final class TableFinder {
     /** A text whose columns are known. */
     public static final class Matched {
         private final TextHead head;
-        private final int[] columnOfField;
+        private final Columns columns;
 
-        private Matched(TextHead head, int[] columnOfField) {
+        private Matched(TextHead head, Columns columns) {
             this.head = head;
-            this.columnOfField = columnOfField;
+            this.columns = columns;
         }
 
         /** Its head, with the rows of units. */
@@ -99,8 +100,7 @@ public final class TableFinder {
     public Matched match(TextSource.Bytes bytes) throws IOException {
         TextHead head = DeclaredHead.find(bytes, contract, decisions);
         Columns columns = match(head.frame(), List.of());
-        return new Matched(
-                new TextHead(head.text(), columns.frame(), head.firstLine(), head.asDeclared()), columns.ofField());
+        return new Matched(new TextHead(head.text(), columns.frame(), head.firstLine(), head.asDeclared()), columns);
     }
 
     private Columns match(Frame found, List<Integer> onSheet) throws IOException {
@@ -117,8 +117,10 @@ public final class TableFinder {
                             || !shape.fit(frame.below().get(0)).isData());
             frame = frame.withUnits(Math.max(UnitRows.count(frame.below(), shape), isDeclared ? 1 : 0));
         }
-        new ColumnMatch(contract, names, frame, columnOfField, decisions, onSheet).settle(true);
-        return new Columns(frame, columnOfField);
+        return new Columns(
+                frame,
+                columnOfField,
+                new ColumnMatch(contract, names, frame, columnOfField, decisions, onSheet).settle(true));
     }
 
     /** Whether each column with a position has its header there. */
@@ -140,7 +142,7 @@ public final class TableFinder {
         TextHead head = matched.head;
         return ofGrid(
                 new Source(entry, head.text().syntax(), head.firstLine(), head.asDeclared()),
-                new Columns(head.frame(), matched.columnOfField),
+                matched.columns,
                 body,
                 blank,
                 sampled);
@@ -180,21 +182,24 @@ public final class TableFinder {
         Lines lines = sorted.account().lines(frame);
         RowLengths lengths = new RowLengths(frame, shape, columns.ofField(), contract.columns());
         Spellings spellings = new Spellings(terms, columns.ofField(), frame.scope(), head.asDeclared());
+        NewFields added = new NewFields(contract, frame.names(), columns.unknown());
         without(records, lines).read(row -> {
             lengths.add(row);
             if (!row.misquoted()
                     && row.extent() <= shape.width()
                     && (row.size() >= shape.width() || shape.fit(row).bad() == 0)) {
                 spellings.add(row);
+                added.add(row);
             }
             return true;
         });
+        added.report(decisions, sampled);
         char delimiter = head.syntax().delimiter();
         Table table = new Table(
                 head.entry(),
                 head.syntax(),
                 lines,
-                lengths.fields(columns.ofField(), decisions),
+                lengths.fields(columns.ofField(), decisions, Growth.isAllowedBy(contract), sampled),
                 spellings.decide(
                         delimiter == ',' || (delimiter != ';' && contract.csv().decimalSeparator() == '.')),
                 sorted.total(),
@@ -252,7 +257,9 @@ public final class TableFinder {
             throw ColumnMatch.otherTable(contract, found);
         }
         int[] columnOfField = names.match(found);
-        new ColumnMatch(contract, names, frame, columnOfField, decisions, List.of()).settle(hasSchema);
+        List<Integer> unknown =
+                new ColumnMatch(contract, names, frame, columnOfField, decisions, List.of()).settle(hasSchema);
+        new NewFields(contract, found, unknown).report(decisions, false);
         Map<String, String> sources = new HashMap<>();
         for (int field = 0; field < columnOfField.length; field++) {
             if (columnOfField[field] >= 0

@@ -1,13 +1,16 @@
 package io.landfall.engine.manifest;
 
 import io.landfall.contract.dataset.Companion;
+import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.manifest.LandedFile.Entry;
 import io.landfall.format.csv.RecordRange;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
  * @param companions companions that it brings in itself
  * @param layout how it writes its table; empty if it is read as its contract declares
  * @param parameters what its title lines say
+ * @param growth what its contract must get to hold all of its values; landing makes these changes and inspects it again
  */
 public record Inspection(
         String charset,
@@ -30,7 +34,8 @@ public record Inspection(
         List<Message> notes,
         List<EntryCompanion> companions,
         Optional<TableLayout> layout,
-        Map<String, String> parameters) {
+        Map<String, String> parameters,
+        List<Growth> growth) {
 
     /** Copies the lists. */
     public Inspection {
@@ -40,6 +45,25 @@ public record Inspection(
         notes = List.copyOf(notes);
         companions = List.copyOf(companions);
         parameters = Map.copyOf(parameters);
+        growth = List.copyOf(growth);
+    }
+
+    /** Of a file that needs no change of its contract. */
+    public Inspection(
+            String charset,
+            List<String> header,
+            List<Entry> entries,
+            List<RecordRange> ranges,
+            List<Message> notes,
+            List<EntryCompanion> companions,
+            Optional<TableLayout> layout,
+            Map<String, String> parameters) {
+        this(charset, header, entries, ranges, notes, companions, layout, parameters, List.of());
+    }
+
+    /** The same with the changes that its contract needs. */
+    public Inspection needing(List<Growth> changes) {
+        return new Inspection(charset, header, entries, ranges, notes, companions, layout, parameters, changes);
     }
 
     /** The same with one more note. */
@@ -52,14 +76,26 @@ public record Inspection(
                 Stream.concat(notes.stream(), Stream.of(note)).toList(),
                 companions,
                 layout,
-                parameters);
+                parameters,
+                growth);
+    }
+
+    /** The same with some answers in its layout, for questions that only its rows can raise. */
+    public Inspection pinning(Map<String, String> answers, Predicate<String> ids) {
+        Optional<TableLayout> answered = layout.map(found -> {
+            Map<String, String> all = new HashMap<>(answers);
+            all.keySet().removeIf(ids.negate());
+            found.answers().forEach(all::putIfAbsent);
+            return new TableLayout(found.format(), found.charset(), found.tables(), all, found.rowDigest());
+        });
+        return new Inspection(charset, header, entries, ranges, notes, companions, answered, parameters, growth);
     }
 
     /** The same with a digest in its layout. */
     public Inspection withRowDigest(String digest) {
         Optional<TableLayout> digested = layout.map(
                 found -> new TableLayout(found.format(), found.charset(), found.tables(), found.answers(), digest));
-        return new Inspection(charset, header, entries, ranges, notes, companions, digested, parameters);
+        return new Inspection(charset, header, entries, ranges, notes, companions, digested, parameters, growth);
     }
 
     /** A companion inside a zip. */

@@ -19,6 +19,7 @@ import io.landfall.engine.validation.RejectedRow;
 import io.landfall.engine.validation.TypedBatch;
 import io.landfall.engine.validation.Validation;
 import io.landfall.format.source.Original;
+import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -118,6 +119,14 @@ public record ContractTrial(
         Optional<TableLayout> layout = landed.layout();
         if (layout.isPresent()) {
             layout = Optional.of(findings[0].judge(layout.get(), landed.header(), contract, notes::add));
+        }
+        try {
+            findings[0].judgeZeros(contract, layout.map(TableLayout::answers).orElse(Map.of()), notes::add);
+        } catch (UnreadableFileException e) {
+            notes.add(Message.of("try.will-ask").with("question", e.coded()));
+        }
+        if (!inspection.growth().isEmpty()) {
+            notes.add(Message.of("try.will-grow"));
         }
         return new ContractTrial(
                 counts[0],

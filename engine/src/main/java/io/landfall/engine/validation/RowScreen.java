@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.layout.Findings;
 import io.landfall.engine.parsing.SliceBatch;
@@ -40,6 +41,7 @@ public final class RowScreen {
     private final Charset charset;
     private final Pattern delimiter;
     private final boolean asks;
+    private final boolean isLenient;
     private final int[] texts;
     private final int[] identifying;
 
@@ -56,6 +58,7 @@ public final class RowScreen {
         this.charset = Charset.forName(dialect.charset());
         this.delimiter = Pattern.compile(String.valueOf(dialect.delimiter()), Pattern.LITERAL);
         this.asks = contract.reading().mode() == Mode.ASK;
+        this.isLenient = Growth.isAllowedBy(contract);
         this.identifying = IntStream.range(0, columns.size())
                 .filter(index -> columns.get(index).fromName().isEmpty()
                         && !SpelledValue.isNumber(columns.get(index).type()))
@@ -91,6 +94,7 @@ public final class RowScreen {
             boolean isAtEdge = row.row() == 1 || row.row() == lastRow;
             boolean isShort = row.column().isEmpty()
                     && (isAtEdge
+                            || isLenient
                             || misshapen > Math.max(1, asks ? 0 : lastRow / 40)
                             || batch.hasMalformed()
                             || 2 * batch.fieldCount((int) (row.row() - batch.firstRow()))

@@ -46,8 +46,9 @@ public final class Validation {
         Map<Integer, Long> replaced =
                 ReplaceCells.in(batch, key.dialect(), current.validator().cells());
         TypedBatch typed = current.validator().validate(batch);
-        if (!replaced.isEmpty()) {
-            typed.found(new Findings(Map.of(), Optional.empty(), replaced));
+        Map<Integer, Findings.Zeros> zeros = LeadingZeros.in(batch, typed);
+        if (!replaced.isEmpty() || !zeros.isEmpty()) {
+            typed.found(new Findings(Map.of(), Optional.empty(), replaced, zeros));
         }
         current.screen()
                 .ifPresent(screen ->

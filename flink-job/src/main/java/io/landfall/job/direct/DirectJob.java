@@ -113,6 +113,9 @@ public final class DirectJob implements AutoCloseable {
             all.addAll(files.claim(unit.get(0).dataset(), unit));
         }
         claims.process(all);
+        for (String dataset : all.stream().map(Claim::about).distinct().toList()) {
+            claims.process(CatchUp.one(hdfs, dataset).claims()); // files may have widened a type
+        }
     }
 
     /** Carries out a command with the parts of this job. */

@@ -20,7 +20,7 @@ import java.util.Optional;
  *
  * @param unit the unit
  * @param date day in the unit's paths, on which all of its files were last changed (UTC)
- * @param contract SHA-256 of the contract that they are processed under, whatever is applied meanwhile
+ * @param contract SHA-256 of the contract that they are processed under; only files that make a contract grow, or ask, take a newer one
  * @param files sorted by name
  * @param reprocess what is processed again, if it was not the inbox that brought the files
  */

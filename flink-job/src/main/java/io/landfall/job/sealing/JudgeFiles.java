@@ -27,6 +27,7 @@ import io.landfall.job.landing.history.FileHistory;
 import io.landfall.job.unusual.FindUnusual;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +64,13 @@ final class JudgeFiles {
             LedgerEntry.Builder entry = manifest.entry(file);
             if (file.goesOn()) {
                 FileResult none = new FileResult(file.file(), List.of(), List.of());
-                judge(entry, file, results.getOrDefault(file.file().fileId(), none), contract, footers);
+                judge(
+                        entry,
+                        file,
+                        results.getOrDefault(file.file().fileId(), none),
+                        contract,
+                        manifest.answers(),
+                        footers);
                 entry.steps(steps);
             }
             entries.add(entry);
@@ -104,6 +111,7 @@ final class JudgeFiles {
                 LedgerEntry.Builder entry = entries.get(place);
                 LedgerEntry judged = entry.build();
                 entry.codedNotes(Stream.concat(verdict.notes().stream(), judged.codedNotes().stream())
+                        .distinct()
                         .toList());
                 if (verdict.failure().isPresent()) {
                     fail(entry, verdict.failure().get(), file, judged.ranges(), footers);
@@ -118,7 +126,12 @@ final class JudgeFiles {
     }
 
     private void judge(
-            LedgerEntry.Builder entry, LandedFile file, FileResult result, DatasetContract contract, Footers footers)
+            LedgerEntry.Builder entry,
+            LandedFile file,
+            FileResult result,
+            DatasetContract contract,
+            Map<String, String> answers,
+            Footers footers)
             throws IOException {
         entry.ranges(result.ranges());
         List<Message> notes = new ArrayList<>(file.codedNotes());
@@ -132,14 +145,16 @@ final class JudgeFiles {
                 .filter(most -> file.bytes() > most)
                 .ifPresent(most -> notes.add(0, OversizedNote.of(file.bytes(), most)));
         Optional<Failure> question = Optional.empty();
-        if (file.layout().isPresent()) {
-            try {
-                entry.layout(Optional.of(result.findings()
-                        .orElse(Findings.NONE)
-                        .judge(file.layout().get(), file.header(), contract, notes::add)));
-            } catch (UnreadableFileException e) {
-                question = Optional.of(e.failure("sealing"));
+        try {
+            Findings findings = result.findings().orElse(Findings.NONE);
+            Map<String, String> all = new HashMap<>(answers);
+            if (file.layout().isPresent()) {
+                entry.layout(Optional.of(findings.judge(file.layout().get(), file.header(), contract, notes::add)));
+                all.putAll(file.layout().get().answers());
             }
+            findings.judgeZeros(contract, all, notes::add);
+        } catch (UnreadableFileException e) {
+            question = Optional.of(e.failure("sealing"));
         }
         entry.codedNotes(notes);
         Optional<Failure> failure = Balance.problem(file, result.ranges(), footers)

@@ -11,9 +11,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Keeps the numbers of a column in one column of its table when the contract changes their type, so that a sum has them all. */
+/** Keeps the numbers of a column in one column of its table when the contract changes their type, so that a sum has them all. So it does with dates that get times of day. */
 final class WidenNumbers {
     private static final Pattern NUMBER = Pattern.compile("bigint|integer|double precision|numeric\\(\\d+,(\\d+)\\)");
+    private static final List<String> DAYS = List.of("date", "timestamp without time zone");
 
     private final Connection connection;
     private final String dataset;
@@ -47,8 +48,11 @@ final class WidenNumbers {
         return casts.isEmpty() ? rows : "(SELECT * REPLACE (" + String.join(", ", casts) + ") FROM " + rows + ")";
     }
 
-    /** DuckDB's type for two different types of numbers in PostgreSQL. */
+    /** DuckDB's type for two different types of numbers, or for dates and local times, in PostgreSQL. */
     private static Optional<String> wider(String one, String other) {
+        if (!one.equals(other) && DAYS.contains(one) && DAYS.contains(other)) {
+            return Optional.of("TIMESTAMP");
+        }
         Matcher first = NUMBER.matcher(one);
         Matcher second = NUMBER.matcher(other);
         if (one.equals(other) || !first.matches() || !second.matches()) {

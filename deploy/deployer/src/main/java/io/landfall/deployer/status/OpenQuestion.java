@@ -1,6 +1,7 @@
 package io.landfall.deployer.status;
 
 import io.landfall.contract.answer.Preview;
+import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -29,7 +30,7 @@ public record OpenQuestion(String dataset, String id, String text, Question ques
         files = List.copyOf(files);
     }
 
-    /** The questions among the newest entries of files, each once. */
+    /** The questions among the newest entries of files, each once. Of changed columns the widest comes first, since its answer may settle the others. */
     static List<OpenQuestion> among(List<LedgerEntry> newest) {
         Map<String, List<LedgerEntry>> byQuestion = newest.stream()
                 .filter(entry -> entry.question().isPresent())
@@ -39,7 +40,12 @@ public record OpenQuestion(String dataset, String id, String text, Question ques
                                 + entry.question().orElseThrow().id(),
                         TreeMap::new,
                         Collectors.toList()));
-        return byQuestion.values().stream().map(OpenQuestion::of).toList();
+        return byQuestion.values().stream()
+                .map(OpenQuestion::of)
+                .sorted(Comparator.comparingInt(open -> -ColumnChoices.proposedBy(open.question())
+                        .map(choices -> choices.headers().size())
+                        .orElse(0)))
+                .toList();
     }
 
     private static OpenQuestion of(List<LedgerEntry> waiting) {

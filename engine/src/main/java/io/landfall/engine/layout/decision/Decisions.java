@@ -1,5 +1,6 @@
 package io.landfall.engine.layout.decision;
 
+import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Question;
@@ -7,6 +8,7 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.hdfs.Hashes;
+import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +35,9 @@ public final class Decisions {
     /** With the sheets that each is about. */
     private final Map<Message, Set<String>> notes = new LinkedHashMap<>();
 
+    private final Set<Growth> growth = new LinkedHashSet<>();
+    private final Surroundings surroundings;
+    private Watcher watcher = (header, rows, columnOfField) -> {};
     private String sheet = "";
     private boolean sealedByRelease1;
 
@@ -50,10 +55,53 @@ public final class Decisions {
         String ask(Question question) throws UnreadableFileException;
     }
 
+    /** Sees each header when its names are matched, before anything is asked about them. */
+    public interface Watcher {
+        /** Takes the names, the first rows, and for each field the index of its column or -1. */
+        void see(List<String> header, List<Row> rows, int[] columnOfField) throws UnreadableFileException;
+    }
+
     /** Starts with answers by the ids of their questions. */
     public Decisions(Map<String, String> answers, Asker asker) {
+        this(answers, asker, Surroundings.NONE);
+    }
+
+    /** The same with evidence beside the file. */
+    public Decisions(Map<String, String> answers, Asker asker, Surroundings surroundings) {
+        this.surroundings = surroundings;
         this.answers = Map.copyOf(answers);
         this.asker = asker;
+    }
+
+    public Surroundings surroundings() {
+        return surroundings;
+    }
+
+    public Watcher watcher() {
+        return watcher;
+    }
+
+    /** These decisions, with a watcher from now on. */
+    public Decisions watchedBy(Watcher other) {
+        watcher = other;
+        return this;
+    }
+
+    /** Records a change that the contract needs for this file. */
+    public void need(Growth change) {
+        growth.add(change);
+    }
+
+    /** The changes that the contract needs, in their order. */
+    public List<Growth> growth() {
+        return List.copyOf(growth);
+    }
+
+    /** An answer that need not be among the choices of today, since these depend on the contract. It counts as used. */
+    public Optional<String> take(String id) {
+        Optional<String> answer = Optional.ofNullable(answers.get(id)).filter(value -> !value.equals(Question.REFUSE));
+        answer.ifPresent(value -> used.put(id, value));
+        return answer;
     }
 
     /** Release 1.0 sealed such a file, so it gets warnings in place of questions. */

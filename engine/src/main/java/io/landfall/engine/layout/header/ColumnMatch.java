@@ -2,6 +2,8 @@ package io.landfall.engine.layout.header;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.columns.ColumnChoices;
+import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
@@ -18,6 +20,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -27,8 +31,11 @@ import java.util.stream.IntStream;
 public final class ColumnMatch {
     private static final String ABSENT = "absent";
 
-    /** More renamed columns than this are another table, whatever its width. */
+    /** More renamed columns than this are another table, whatever its width, if each is a question of its own. */
     private static final int MAX_QUESTIONS = 20;
+
+    /** The same if all are one question. */
+    private static final int MAX_COMPARED = 500;
 
     private final DatasetContract contract;
     private final ColumnNames names;
@@ -62,26 +69,12 @@ public final class ColumnMatch {
      * Asks about new names, and applies the contract's rules for missing and unknown columns.
      *
      * @param hasSchema false for JSON, where a column without values has no key
+     * @return the fields that stay unknown
      */
-    public void settle(boolean hasSchema) throws UnreadableFileException {
+    public List<Integer> settle(boolean hasSchema) throws UnreadableFileException {
+        decisions.watcher().see(frame.names(), frame.below(), columnOfField);
         noteOtherSpellings();
-        List<Integer> missing = missing();
-        int found = names.inFile().size() - missing.size();
-        int open = Math.min(missing.size(), unknown().size());
-        boolean isOtherTable = open > MAX_QUESTIONS || (open > 0 && (found == 0 || open > 2 * found));
-        if (isOtherTable && !decisions.neverWaits()) {
-            throw otherTable(contract, frame.names());
-        }
-        if (!isOtherTable) {
-            missing.sort(Comparator.comparingInt(column -> -unknown().stream()
-                    .limit(MAX_QUESTIONS)
-                    .mapToInt(field -> likeness(column, field))
-                    .max()
-                    .orElse(0)));
-            for (int column : missing.subList(0, Math.min(MAX_QUESTIONS, missing.size()))) {
-                askForNewName(column);
-            }
-        }
+        boolean isOtherTable = !missing().isEmpty() && !unknown().isEmpty() && !findNewNames();
         List<Column> absent = missing().stream().map(contract.columns()::get).toList();
         List<Message> unknown = unknown().stream().map(this::called).toList();
         ColumnPresence.check(hasSchema ? absent : List.of(), unknown, frame.names(), contract)
@@ -92,6 +85,93 @@ public final class ColumnMatch {
         }
         noteEqualHeaders();
         checkUnits();
+        return unknown();
+    }
+
+    /** False if this is another table, which release 1.0 sealed all the same. */
+    private boolean findNewNames() throws UnreadableFileException {
+        boolean isOneQuestion = Growth.isAllowedBy(contract) && !hasSingleAnswers();
+        Optional<ColumnChoices> answer = isOneQuestion
+                ? decisions
+                        .take(Question.Kind.COLUMN.topic("") + "@" + frame.scope())
+                        .flatMap(ColumnChoices::parse)
+                : Optional.empty();
+        if (answer.isPresent()) {
+            apply(answer.get());
+            return true;
+        }
+        List<Integer> missing = missing();
+        List<Integer> named = unknown().stream().filter(this::hasOwnName).toList();
+        int open = Math.min(missing.size(), unknown().size());
+        if (open > MAX_COMPARED) {
+            return refuse();
+        }
+        ChangedColumns changes = new ChangedColumns(
+                contract,
+                HeaderHistory.fields(frame.names(), frame.below()),
+                columnOfField,
+                missing,
+                isOneQuestion && !named.isEmpty() ? named : unknown(),
+                isOneQuestion ? decisions.surroundings().stored().get() : Map.of());
+        int similar = isOneQuestion ? changes.similarNames() : 0;
+        int found = names.inFile().size() - missing.size() + similar;
+        if ((open > MAX_QUESTIONS && !isOneQuestion) || found == 0 || open - similar > 2 * found) {
+            return refuse();
+        }
+        if (!isOneQuestion || named.isEmpty()) {
+            askForEach(missing, changes);
+        } else if (changes.isDoubtful()) {
+            apply(ColumnChoices.parse(decisions.decide(changes.question(frame.scope())))
+                    .orElseThrow());
+        }
+        return true;
+    }
+
+    private boolean refuse() throws UnreadableFileException {
+        if (!decisions.neverWaits()) {
+            throw otherTable(contract, frame.names());
+        }
+        return false;
+    }
+
+    /** Whether someone answered for single columns of this header, before the contract had a series. */
+    private boolean hasSingleAnswers() {
+        return missing().stream()
+                .map(column -> new Question(
+                        Question.Kind.COLUMN,
+                        contract.columns().get(column).name(),
+                        frame.scope(),
+                        Message.NONE,
+                        List.of()))
+                .anyMatch(decisions::isAnswered);
+    }
+
+    private boolean hasOwnName(int field) {
+        String name = frame.names().get(field);
+        return !name.isEmpty() && Collections.frequency(frame.names(), name) == 1;
+    }
+
+    private void apply(ColumnChoices choices) {
+        for (ColumnChoices.Header rename : choices.renames()) {
+            int field = frame.names().indexOf(rename.header());
+            int column = contract.indexOf(rename.column());
+            if (field >= 0 && columnOfField[field] < 0 && missing().contains(column)) {
+                columnOfField[field] = column;
+            }
+        }
+    }
+
+    private void askForEach(List<Integer> missing, ChangedColumns changes) throws UnreadableFileException {
+        List<Integer> fields = unknown();
+        for (int column : missing.stream()
+                .sorted(Comparator.comparingInt(column -> -fields.stream()
+                        .mapToInt(field -> changes.likeness(column, field))
+                        .max()
+                        .orElse(0)))
+                .limit(MAX_QUESTIONS)
+                .toList()) {
+            askForNewName(column, changes);
+        }
     }
 
     private Message called(int field) {
@@ -172,10 +252,10 @@ public final class ColumnMatch {
                 .toList();
     }
 
-    private void askForNewName(int index) throws UnreadableFileException {
+    private void askForNewName(int index, ChangedColumns changes) throws UnreadableFileException {
         Column column = contract.columns().get(index);
         List<Integer> fields = unknown().stream()
-                .sorted(Comparator.comparingInt(field -> -likeness(index, field)))
+                .sorted(Comparator.comparingInt(field -> -changes.likeness(index, field)))
                 .limit(2)
                 .toList();
         if (fields.isEmpty()) {
@@ -184,9 +264,8 @@ public final class ColumnMatch {
         List<Choice> choices = new ArrayList<>();
         for (int field : fields) {
             String name = frame.names().get(field);
-            boolean isClear = !name.isEmpty() && Collections.frequency(frame.names(), name) == 1;
             choices.add(new Choice(
-                    isClear ? Question.HEADER_PREFIX + name : "field:" + (field + 1),
+                    hasOwnName(field) ? Question.HEADER_PREFIX + name : "field:" + (field + 1),
                     Message.of("question.column.same")
                             .with("field", called(field))
                             .with("column", Decisions.shown(column.source()))));
@@ -206,18 +285,6 @@ public final class ColumnMatch {
         if (chosen < fields.size()) {
             columnOfField[fields.get(chosen)] = index;
         }
-    }
-
-    /** By values, name and position, in this order. */
-    private int likeness(int index, int field) {
-        Column column = contract.columns().get(index);
-        String known = HeaderKey.of(column.source());
-        String found = HeaderKey.of(frame.names().get(field));
-        boolean isSimilar = !found.isEmpty()
-                && (known.contains(found) || found.contains(known) || known.regionMatches(0, found, 0, 3));
-        return (shape.kinds().get(field) == CellKind.of(column.type()) ? 4 : 0)
-                + (isSimilar ? 2 : 0)
-                + (field == index ? 1 : 0);
     }
 
     private void checkUnits() throws UnreadableFileException {

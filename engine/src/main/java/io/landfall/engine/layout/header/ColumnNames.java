@@ -2,6 +2,7 @@ package io.landfall.engine.layout.header;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.columns.Growth;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.format.record.Row;
@@ -155,11 +156,27 @@ public final class ColumnNames {
                 .toList());
     }
 
+    /** The names below a new level of groups may repeat, and so match more columns alone. A column that spans all levels shows the whole header. */
+    private Frame withUpperRows(Frame lower, List<Row> head, int top, int bottom) {
+        int[] known = match(lower.names());
+        Set<Integer> taken = IntStream.of(known).boxed().collect(Collectors.toSet());
+        for (int from = top - 1; from >= Math.max(0, bottom - MAX_HEIGHT); from--) {
+            Frame taller = withoutGroups(Frame.of(head, from, bottom));
+            if (head.get(from).filled() > 1
+                    && IntStream.of(match(taller.names())).anyMatch(column -> column >= 0 && !taken.contains(column))) {
+                return taller;
+            }
+        }
+        return lower;
+    }
+
     /** The header with the most names of columns; the first and lowest of equals. Empty if no row has any. */
     public Optional<Frame> findHeader(List<Row> head) {
         Optional<Frame> best = Optional.empty();
         int most = 0;
         int end = head.size();
+        int top = 0;
+        int bottom = 0;
         for (int to = 1; to <= end && most < inFile.size(); to++) {
             for (int from = to - 1;
                     from >= Math.max(0, to - MAX_HEIGHT) && head.get(from).size() > most;
@@ -169,9 +186,14 @@ public final class ColumnNames {
                 if (count > most) {
                     best = Optional.of(frame);
                     most = count;
+                    top = from;
+                    bottom = to;
                     end = 2 * most > inFile.size() ? Math.min(end, to + LOOK_AHEAD) : end;
                 }
             }
+        }
+        if (best.isPresent() && most < inFile.size() && Growth.isAllowedBy(contract)) {
+            best = Optional.of(withUpperRows(best.get(), head, top, bottom));
         }
         return contract.reading().unpivot().isPresent() ? best.map(frame -> CrossTable.widened(frame, this)) : best;
     }

@@ -2,6 +2,7 @@ package io.landfall.engine.layout.header;
 
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.format.record.Row;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -161,6 +162,22 @@ public final class HeaderHistory {
     /** Compares the headers of some files. Fields without a header match only each other, in their order. */
     public static HeaderHistory of(List<File> files) {
         return new HeaderHistory(files);
+    }
+
+    /** The fields of a header, with their values in the first rows below it. */
+    public static List<Field> fields(List<String> header, List<Row> below) {
+        List<Row> rows = below.stream()
+                .filter(row -> row.filled() >= Math.min(2, header.size()))
+                .limit(MAX_VALUES)
+                .toList();
+        return IntStream.range(0, header.size())
+                .mapToObj(field -> new Field(
+                        header.get(field),
+                        rows.stream()
+                                .map(row -> row.text(field))
+                                .filter(text -> !text.isEmpty())
+                                .toList()))
+                .toList();
     }
 
     /** The indexes of the files, the oldest first. */

@@ -19,13 +19,13 @@ final class SimilarValues {
     private static final double MAX_RATIO = 3;
 
     private final CellKind kind;
-    private final Set<String> telling;
+    private final Set<String> distinctive;
     private final boolean isUnknown;
     private final double size;
 
     SimilarValues(CellKind kind, Collection<String> values) {
         this.kind = kind;
-        this.telling = telling(values);
+        this.distinctive = distinctive(values);
         this.isUnknown = values.isEmpty();
         List<Double> sizes = values.stream()
                 .limit(MAX_EXAMINED)
@@ -51,7 +51,7 @@ final class SimilarValues {
                 .orElse(CellKind.EMPTY);
     }
 
-    private static Set<String> telling(Collection<String> values) {
+    private static Set<String> distinctive(Collection<String> values) {
         return values.stream()
                 .filter(value -> value.chars().anyMatch(Character::isLetter)
                         ? !Vocabulary.is(Meaning.YES, value)
@@ -66,8 +66,8 @@ final class SimilarValues {
 
     /** Whether half of the values of one are among those of the other, and more than one. */
     static boolean overlap(Collection<String> some, Collection<String> others) {
-        Set<String> one = telling(some);
-        Set<String> other = telling(others);
+        Set<String> one = distinctive(some);
+        Set<String> other = distinctive(others);
         return shared(one, other) >= Math.max(2, half(one, other));
     }
 
@@ -89,7 +89,7 @@ final class SimilarValues {
         if (kind != other.kind || kind == CellKind.EMPTY) {
             return false;
         }
-        if ((telling.isEmpty() && !isUnknown) || (other.telling.isEmpty() && !other.isUnknown)) {
+        if ((distinctive.isEmpty() && !isUnknown) || (other.distinctive.isEmpty() && !other.isUnknown)) {
             return false;
         }
         return isUnknown
@@ -97,6 +97,6 @@ final class SimilarValues {
                 || kind == CellKind.TIME
                 || (kind == CellKind.NUMBER
                         ? size <= MAX_RATIO * other.size && other.size <= MAX_RATIO * size
-                        : shared(telling, other.telling) >= half(telling, other.telling));
+                        : shared(distinctive, other.distinctive) >= half(distinctive, other.distinctive));
     }
 }

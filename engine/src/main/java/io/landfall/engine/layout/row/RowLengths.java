@@ -19,6 +19,7 @@ public final class RowLengths {
     private long rows;
     private long trailing;
     private long emptyEnds;
+    private long blankEnds;
     private Row last = new Row(0, List.of());
 
     public RowLengths(Frame frame, RowShape shape, int[] columnOfField, List<Column> columns) {
@@ -45,10 +46,30 @@ public final class RowLengths {
             shorter.merge(row.size(), 1L, Long::sum);
         }
         trailing += row.size() > shape.width() && row.extent() <= shape.width() ? 1 : 0;
+        blankEnds += row.size() > shape.width() && row.extent() < named ? 1 : 0;
         emptyEnds += row.size() >= named && row.extent() < named ? 1 : 0;
     }
 
-    public Fields fields(int[] columnOfField, Decisions decisions) {
+    /**
+     * A delimiter inside a value also makes a row longer. Where most rows leave the last column empty, it moves a value there,
+     * and the empty field behind it.
+     */
+    private boolean areShifted() {
+        return 2 * (emptyEnds - blankEnds) > rows - trailing && 2 * blankEnds < trailing;
+    }
+
+    /**
+     * The fields of the table.
+     *
+     * @param isLenient whether single rows may have empty fields beyond the last column
+     * @param sampled whether only the first and last rows were added
+     */
+    public Fields fields(int[] columnOfField, Decisions decisions, boolean isLenient, boolean sampled) {
+        boolean isUsual = 2 * trailing > rows;
+        boolean isAllowed = isLenient && !areShifted() && (trailing > 0 || (sampled && 2 * emptyEnds <= rows));
+        if (isAllowed && !isUsual && trailing > 0 && !sampled) {
+            decisions.note(Message.of("reading.long-lines").with("count", trailing));
+        }
         boolean isCut = last.size() < named && (!last.ended() || shorter.getOrDefault(last.size(), 0L) < 2);
         long count = shorter.values().stream().mapToLong(Long::longValue).sum()
                 - (isCut && shorter.containsKey(last.size()) ? 1 : 0);
@@ -63,6 +84,6 @@ public final class RowLengths {
                 Map.of(),
                 shape.width() - (isHabit ? Collections.min(shorter.keySet()) : named),
                 isHabit && isCut ? last.line() : 0,
-                2 * trailing > rows);
+                isUsual || isAllowed);
     }
 }

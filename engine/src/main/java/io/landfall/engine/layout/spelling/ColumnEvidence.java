@@ -27,11 +27,13 @@ final class ColumnEvidence {
     final NumberEvidence numbers = new NumberEvidence();
     final TimeEvidence times = new TimeEvidence();
     final TypedEvidence cells = new TypedEvidence();
+    final WiderType wider = new WiderType();
     final Set<String> missing = new TreeSet<>();
 
     private final Predicate<String> declared;
     private final boolean isLenient;
     private final boolean isOfTimes;
+    private final boolean isExact;
     private String previous = "";
     private String other = "";
     private String roundedCode = "";
@@ -40,6 +42,7 @@ final class ColumnEvidence {
     private long serials;
     private boolean isPadded;
     private boolean declaresOrder;
+    private boolean hasClock;
 
     /**
      * Starts without values.
@@ -51,6 +54,7 @@ final class ColumnEvidence {
         this.column = column;
         this.declared = declared;
         this.isLenient = isLenient;
+        this.isExact = column.type() instanceof ColumnType.Int64 || column.type() instanceof ColumnType.Decimal;
         this.isOfTimes = CellKind.of(column.type()) == CellKind.TIME;
     }
 
@@ -60,6 +64,10 @@ final class ColumnEvidence {
         cells.add(row, field, type);
         if (type.isWritten() || (type.isNumber() && isOfTimes)) {
             add(field < row.size() ? row.cells().get(field) : "");
+        } else if (type.isNumber() && isExact && !declared.test(row.text(field))) {
+            WrittenNumber.of(row.text(field)).ifPresent(wider::addCell);
+        } else if (type == CellType.TIMESTAMP && column.type() instanceof ColumnType.Date && !hasClock) {
+            WrittenTime.of(row.text(field)).ifPresent(this::addClock);
         }
     }
 
@@ -106,10 +114,12 @@ final class ColumnEvidence {
         if (SpelledValue.isNumber(column.type())) {
             Optional<WrittenNumber> number = WrittenNumber.of(text);
             number.ifPresent(found -> numbers.add(found, text));
+            number.filter(any -> isExact && !isDeclared).ifPresent(wider::add);
             return number.isPresent();
         }
         Optional<WrittenTime> time = WrittenTime.of(text);
         time.ifPresent(found -> times.add(found, text));
+        time.ifPresent(this::addClock);
         declaresOrder |= isDeclared
                 && time.flatMap(WrittenTime::date)
                         .filter(date -> date.fixed().isEmpty())
@@ -117,6 +127,16 @@ final class ColumnEvidence {
         serials += !isDeclared && SpelledValue.isSerial(text) ? 1 : 0;
         cells.addWritten(text, time);
         return time.isPresent();
+    }
+
+    private void addClock(WrittenTime time) {
+        hasClock |=
+                time.date().isPresent() && time.micros() > 0 && time.offset().isEmpty();
+    }
+
+    /** Whether a date has a local time of day after midnight. */
+    boolean hasClock() {
+        return hasClock;
     }
 
     private void addOther(String text) {

@@ -6,6 +6,7 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.value.WrittenDate;
+import io.landfall.engine.value.WrittenTime;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Decides the order of day, month and year for each column of one file: by its own values, an answer, its header, the other
- * columns, the declaration, or a question. Dots mean the day first.
+ * columns, the declaration, the date in the file's path, or a question. Dots mean the day first.
  */
 public final class DayOrder {
     private static final Pattern IN_HEADER =
@@ -83,6 +84,20 @@ public final class DayOrder {
                     inHeader(header).or(() -> neighbours).or(() -> expected).filter(orders::contains);
             if (known.isPresent()) {
                 return known;
+            }
+            Optional<DateOrder> named =
+                    column.orderWithin(orders, decisions.surroundings().named());
+            if (named.isPresent()) {
+                decisions.note(Message.of("reading.order-by-name")
+                        .with("column", Decisions.shown(header))
+                        .with("example", example.get().getValue())
+                        .with(
+                                "day",
+                                example.get()
+                                        .getKey()
+                                        .day(named.get(), WrittenTime.ANY_FIRST_YEAR)
+                                        .orElseThrow()));
+                return named;
             }
         }
         return Optional.of(DateOrder.valueOf(decisions.decide(

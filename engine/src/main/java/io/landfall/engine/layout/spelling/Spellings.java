@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.dataset.ReadingRules.Percent;
+import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.LeftOut;
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
 public final class Spellings {
     private final DatasetContract contract;
     private final Decisions decisions;
+    private final GrowingTypes growing;
     private final String scope;
     private final boolean asDeclared;
     private final int[] read;
@@ -55,6 +57,7 @@ public final class Spellings {
     public Spellings(Terms terms, int[] columnOfField, String scope, boolean asDeclared) {
         this.contract = terms.contract();
         this.decisions = terms.decisions();
+        this.growing = new GrowingTypes(contract, decisions);
         this.scope = scope;
         this.asDeclared = asDeclared;
         this.read = IntStream.range(0, columnOfField.length)
@@ -140,6 +143,7 @@ public final class Spellings {
                 : column.type() instanceof ColumnType.Int64
                         ? signs.ofIntegers(numbers, column.source(), holds ? declared : "")
                         : signs.of(numbers, column.source(), holds ? declared : "");
+        growing.ofNumbers(evidence, sign.isEmpty() ? declared : sign);
         boolean hasPercentCells = evidence.cells.has(CellType.PERCENT)
                 && (!decisions.neverWaits() || contract.reading().percents().containsKey(column.name()));
         if (!hasPercentCells
@@ -222,11 +226,14 @@ public final class Spellings {
             return Optional.empty();
         }
         Optional<DateOrder> declared = Stream.of(format.split(Pattern.quote(ColumnType.OR), -1))
-                .filter(one -> evidence.declaresOrder() && !one.startsWith("yyyy") && !one.contains("MMM"))
+                .filter(one -> !one.startsWith("yyyy") && !one.contains("MMM"))
+                .filter(one ->
+                        evidence.declaresOrder() || (Growth.isAllowedBy(contract) && evidence.times.hasShapeOf(one)))
                 .findFirst()
                 .flatMap(DayOrder::ofFormat);
         Optional<DateOrder> order =
                 orders.of(evidence.times, column.source(), declared.filter(any -> holds(Question.Kind.DATE_ORDER)));
+        growing.ofTimes(evidence, order);
         boolean isReordered = declared.isPresent() && !order.equals(declared);
         if (!evidence.hasOthers() && evidence.missing.isEmpty() && !isReordered) {
             return Optional.empty();

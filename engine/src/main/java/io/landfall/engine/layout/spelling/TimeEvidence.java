@@ -13,6 +13,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -73,6 +74,31 @@ public final class TimeEvidence {
                 && others.orders(Optional.empty()).stream()
                         .anyMatch(order -> order != DateOrder.YMD && 2 * others.span(order) < span(DateOrder.YMD));
         return areErrors ? others : this;
+    }
+
+    /** The only order in which all dates exist, if at least one date shows it. */
+    Optional<DateOrder> provenOrder() {
+        List<DateOrder> orders = orders(Optional.empty());
+        return orders.stream().findFirst().filter(order -> orders.size() == 1 && misfits(order) == 0);
+    }
+
+    /** The only one of some orders in which all dates are wanted ones. */
+    Optional<DateOrder> orderWithin(List<DateOrder> orders, Predicate<LocalDate> wanted) {
+        List<DateOrder> fitting = orders.stream()
+                .filter(order -> open.keySet().stream()
+                        .allMatch(date -> date.day(order, WrittenTime.ANY_FIRST_YEAR)
+                                .filter(wanted)
+                                .isPresent()))
+                .toList();
+        return fitting.stream().findFirst().filter(any -> fitting.size() == 1);
+    }
+
+    /** Whether a format has the signs between the parts that these dates have, whatever the widths of day and month. */
+    boolean hasShapeOf(String format) {
+        String shape = format.replaceAll("[dMy]+", "0");
+        return needsOrder()
+                && open.keySet().stream()
+                        .allMatch(date -> shape.startsWith(date.template().replaceAll("\\d", "0")));
     }
 
     boolean needsOrder() {

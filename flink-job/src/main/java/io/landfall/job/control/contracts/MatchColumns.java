@@ -3,6 +3,7 @@ package io.landfall.job.control.contracts;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.columns.HeaderTimeline;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
@@ -28,7 +29,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** {@code match}: writes how the columns of a proposal fit those of a dataset, where the web page reads it. */
+/** {@code match}: writes how the columns of a proposal fit those of a dataset, where the web page reads it. Without a proposal, it writes the headers of the dataset's own files against time. */
 public final class MatchColumns implements Handler {
     private final JobContracts contracts;
     private final Hdfs hdfs;
@@ -43,6 +44,11 @@ public final class MatchColumns implements Handler {
     public Answer carryOut(Order order) throws IOException, RefusedException {
         PinnedContracts pinned = new PinnedContracts(hdfs);
         DatasetContract target = pinned.of(order.required(Argument.DATASET), order.latestContract(contracts));
+        if (order.find(Argument.PROPOSAL).isEmpty()) {
+            HeaderTimeline timeline = new CollectHeaders(hdfs, target).write();
+            return Answer.done(Message.of("edit.headers")
+                    .with("headers", timeline.spellings().size()));
+        }
         DatasetContract proposed = new ProposedContracts(hdfs)
                 .required(order.required(Argument.PROPOSAL))
                 .contract();

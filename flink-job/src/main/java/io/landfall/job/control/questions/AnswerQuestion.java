@@ -42,6 +42,7 @@ public final class AnswerQuestion implements Handler {
     private final KnownFiles known;
     private final CommandLog commands;
     private final AnswerDoubt doubts;
+    private final AnswerColumns columns;
     private final KeepAnswers kept;
     private final ClaimEach each;
     private final Clock clock;
@@ -52,6 +53,7 @@ public final class AnswerQuestion implements Handler {
         this.known = new KnownFiles(hdfs);
         this.commands = new CommandLog(hdfs);
         this.doubts = new AnswerDoubt(hdfs, kept, clock);
+        this.columns = new AnswerColumns(contracts, hdfs, kept, each, clock);
         this.kept = kept;
         this.each = each;
         this.clock = clock;
@@ -74,6 +76,9 @@ public final class AnswerQuestion implements Handler {
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
         String dataset = order.dataset(contracts);
+        if (AnswerColumns.takes(order)) {
+            return columns.carryOut(order, planColumns(order, dataset));
+        }
         Optional<Plan> before = commands.read(order.id(), "plan", Plan.class);
         if (before.isEmpty() && doubts.takes(order)) {
             return doubts.answer(order, contracts.of(dataset).orElseThrow());
@@ -100,6 +105,20 @@ public final class AnswerQuestion implements Handler {
                 plan,
                 contracts.of(dataset).orElseThrow().senders(),
                 claimed.claims().size()));
+    }
+
+    private AnswerColumns.Plan planColumns(Order order, String dataset) throws IOException, RefusedException {
+        Optional<AnswerColumns.Plan> before = columns.planned(order);
+        if (before.isPresent()) {
+            return before.get();
+        }
+        List<LedgerEntry> waiting = asking(dataset, Optional.empty());
+        Question question = answerable(order, waiting).get(0).question().orElseThrow();
+        return columns.plan(
+                order,
+                question,
+                Choices.find(question, order.required(Argument.CHOICE)).orElseThrow(),
+                waiting);
     }
 
     private Plan plan(Order order, String dataset) throws IOException, RefusedException {

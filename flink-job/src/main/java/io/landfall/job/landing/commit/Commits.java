@@ -118,6 +118,7 @@ public final class Commits {
                 locked(dataset, transaction -> of(dataset).writer().comparing().contract());
         List<Claim> claims = new ArrayList<>(done.claims());
         claims.addAll(new OutdatedRows(hdfs, this).claim(contract, paths));
+        claims.addAll(new OutdatedQuestions(hdfs, this).claim(contract, paths));
         return new Committed(done.change(), done.events(), claims);
     }
 

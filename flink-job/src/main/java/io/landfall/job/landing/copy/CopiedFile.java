@@ -76,6 +76,11 @@ public record CopiedFile(
         return new CopiedFile(claimed, sha256, md5, Optional.of(found), Optional.empty(), companions, sender);
     }
 
+    /** As it was before it was inspected. */
+    public CopiedFile unread() {
+        return new CopiedFile(claimed, sha256, md5, Optional.empty(), Optional.empty(), companions, sender);
+    }
+
     CopiedFile failing(Failure why) {
         return new CopiedFile(claimed, sha256, md5, Optional.empty(), Optional.of(why), companions, sender);
     }

@@ -194,8 +194,9 @@ public final class CopyFiles {
 
     private List<SmallFile> readAll(Claim claim, DatasetContract contract) throws IOException {
         List<Future<SmallFile>> reading = new ArrayList<>();
+        FindSender senders = new FindSender(hdfs, claim, contract, rangeBytes);
         for (ClaimedFile file : claim.files()) {
-            reading.add(readers.submit(() -> read(claim, file, contract)));
+            reading.add(readers.submit(() -> read(file, senders)));
         }
         List<SmallFile> read = new ArrayList<>();
         try {
@@ -213,7 +214,7 @@ public final class CopyFiles {
         }
     }
 
-    private SmallFile read(Claim claim, ClaimedFile file, DatasetContract contract) throws IOException {
+    private SmallFile read(ClaimedFile file, FindSender senders) throws IOException {
         byte[] nothing = new byte[0];
         Optional<byte[]> content;
         try {
@@ -224,7 +225,7 @@ public final class CopyFiles {
         if (content.isEmpty()) {
             return new SmallFile(CopiedFile.refused(file, "changed", CHANGED), nothing);
         }
-        return new SmallFile(inspected(claim, file, contract, content.get()), content.get());
+        return new SmallFile(inspected(file, senders, content.get()), content.get());
     }
 
     private static Input input(ClaimedFile file) {
@@ -245,15 +246,13 @@ public final class CopyFiles {
         return same ? Optional.of(content) : Optional.empty();
     }
 
-    private CopiedFile inspected(Claim claim, ClaimedFile file, DatasetContract contract, byte[] content)
-            throws IOException {
+    private static CopiedFile inspected(ClaimedFile file, FindSender senders, byte[] content) throws IOException {
         String sha256 = Hashes.sha256(content);
 
         Original original = new BytesOriginal(content);
-        return new FindSender(claim, contract, rangeBytes)
-                .read(
-                        new CopiedFile(file, sha256, Optional.empty(), Optional.empty(), Optional.empty(), List.of()),
-                        original);
+        return senders.read(
+                new CopiedFile(file, sha256, Optional.empty(), Optional.empty(), Optional.empty(), List.of()),
+                original);
     }
 
     /** The copy that an earlier generation left. */

@@ -3,8 +3,11 @@ package io.landfall.job.landing.copy;
 import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.sender.Senders;
+import io.landfall.engine.date.NamedPeriod;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.inspection.SenderInRows;
+import io.landfall.engine.layout.decision.Surroundings;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.Claim;
@@ -19,9 +22,11 @@ public final class FindSender {
     private final Claim claim;
     private final DatasetContract contract;
     private final long rangeBytes;
+    private final StoredValues stored;
 
     /** For the files of a claim. */
-    public FindSender(Claim claim, DatasetContract contract, long rangeBytes) {
+    public FindSender(Hdfs hdfs, Claim claim, DatasetContract contract, long rangeBytes) {
+        this.stored = new StoredValues(hdfs, contract);
         this.claim = claim;
         this.contract = contract;
         this.rangeBytes = rangeBytes;
@@ -62,7 +67,9 @@ public final class FindSender {
 
     private CopiedFile inspect(CopiedFile file, Original original, Map<String, String> answers) throws IOException {
         try {
-            return file.inspected(new InspectContent(contract, rangeBytes, answers).inspect(original));
+            Surroundings around = new Surroundings(
+                    NamedPeriod.containing(contract, file.file().name()), stored);
+            return file.inspected(new InspectContent(contract, rangeBytes, answers, around).inspect(original));
         } catch (UnreadableFileException e) {
             return file.failing(e.failure("landing"));
         }

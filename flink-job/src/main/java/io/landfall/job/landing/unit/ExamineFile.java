@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.ArrivalRules.Checksum;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
@@ -72,11 +73,11 @@ final class ExamineFile {
             if (copied.failure().isPresent()) {
                 return ExaminedFile.stopped(copied, copied.failure(), came);
             }
+            Map<String, String> answers =
+                    new FindSender(hdfs, claim, contract, rangeBytes).answers(copied, copied.sender());
             Inspection inspection = FileDates.pinned(
-                    contract,
-                    copied.file().name(),
-                    copied.inspection().orElseThrow(),
-                    new FindSender(claim, contract, rangeBytes).answers(copied, copied.sender()));
+                            contract, copied.file().name(), copied.inspection().orElseThrow(), answers)
+                    .pinning(answers, CodeQuestion::hasId);
             checkRows(inspection, contract);
             for (Inspection.EntryCompanion inside : inspection.companions()) {
                 came.removeIf(
@@ -115,7 +116,7 @@ final class ExamineFile {
     private CopiedFile inspect(Claim claim, DatasetContract contract, CopiedFile file, RawCopy raw) throws IOException {
         Original original = hdfs.original(raw, file.claimed().bytes());
         if (!claim.keepsLayout()) {
-            return new FindSender(claim, contract, rangeBytes).read(file, original);
+            return new FindSender(hdfs, claim, contract, rangeBytes).read(file, original);
         }
         Map<String, String> answers = claim.answersFor(file.claimed());
         return file.inspected(earlier.again(claim, new InspectContent(contract, rangeBytes, answers), original))

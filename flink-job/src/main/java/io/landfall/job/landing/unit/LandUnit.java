@@ -167,8 +167,38 @@ public final class LandUnit {
         }
     }
 
-    private Manifest commit(Claim claim, DatasetContract contract, RawCopies copied) throws IOException {
-        List<LandedFile> files = landed(claim, contract, copied);
+    /** A unit's files under one contract, before their copies are kept. */
+    private record Examined(
+            DatasetContract contract,
+            RawCopies copied,
+            List<ExaminedFile> files,
+            Map<FileRef, LedgerEntry> older,
+            Map<FileRef, FileRef> repeated) {}
+
+    /** Examines the files until the contract has the columns and types that they need. */
+    private Examined examined(Claim claim, DatasetContract claimed, RawCopies copied) throws IOException {
+        GrowContract growing = new GrowContract(hdfs, contracts, clock);
+        Examined unit = examinedOnce(claim, claimed, copied);
+        Optional<DatasetContract> next = growing.next(claimed, unit.files());
+        while (next.isPresent()) {
+            RawCopies again = claim.unit().isOfMany()
+                    ? copies.copy(claim, next.get(), Layout.raw(claim.unit(), claim.date()))
+                    : new RawCopies(List.of(copied.files().get(0).unread()), copied.single(), copied.keeper());
+            unit = examinedOnce(claim, next.get(), again);
+            next = growing.next(unit.contract(), unit.files());
+        }
+        return new Examined(
+                unit.contract(),
+                unit.copied(),
+                unit.files().stream().map(growing::noted).toList(),
+                unit.older(),
+                unit.repeated());
+    }
+
+    private Manifest commit(Claim claim, DatasetContract claimed, RawCopies copied) throws IOException {
+        Examined unit = examined(claim, claimed, copied);
+        DatasetContract contract = unit.contract();
+        List<LandedFile> files = landed(unit);
         boolean hasKeys = !contract.fileRules().keys().isEmpty();
         List<Split> splits = PlanSplits.of(files, rangeBytes, contract.format(), hasKeys);
         Optional<SqlInputs> sql = contract.sql().isPresent()
@@ -199,8 +229,8 @@ public final class LandUnit {
         return manifest;
     }
 
-    /** Examines the files and keeps their copies. Only a file that goes on makes later ones with its content duplicates. */
-    private List<LandedFile> landed(Claim claim, DatasetContract contract, RawCopies copied) throws IOException {
+    /** Only a file that goes on makes later ones with its content duplicates. */
+    private Examined examinedOnce(Claim claim, DatasetContract contract, RawCopies copied) throws IOException {
         Map<FileRef, ExaminedFile> early = new HashMap<>();
         for (CopiedFile file : contract.arrival().companions().isEmpty() ? List.<CopiedFile>of() : copied.files()) {
             early.put(
@@ -231,16 +261,24 @@ public final class LandUnit {
                 known.goesOn(file);
             }
         }
+        return new Examined(contract, copied, files, older, repeated);
+    }
+
+    /** Keeps the copies of the files. */
+    private static List<LandedFile> landed(Examined unit) throws IOException {
+        RawCopies copied = unit.copied();
+        Map<FileRef, FileRef> repeated = unit.repeated();
         Map<String, RawCopy> raw = new HashMap<>(copied.keeper()
                 .keep(copied.files().stream()
                         .filter(file -> file.isCopied() && !repeated.containsKey(file.file()))
                         .map(file -> file.file().key())
                         .collect(Collectors.toSet())));
-        older.values()
+        unit.older()
+                .values()
                 .forEach(holder ->
                         holder.raw().ifPresent(copy -> raw.put(holder.file().key(), copy)));
         List<LandedFile> landed = new ArrayList<>();
-        for (ExaminedFile file : files) {
+        for (ExaminedFile file : unit.files()) {
             Optional<FileRef> holder =
                     Optional.ofNullable(repeated.get(file.copied().file()));
             LandedFile one = file.landed(
@@ -252,7 +290,7 @@ public final class LandUnit {
                     one.goesOn() || one.sender().isPresent()
                             ? one
                             : one.withSender(
-                                    contract.senders().ofPath(one.file().name())));
+                                    unit.contract().senders().ofPath(one.file().name())));
         }
         return landed;
     }

@@ -1,0 +1,79 @@
+package io.landfall.bot.contracts;
+
+import io.landfall.bot.text.Texts;
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.columns.ColumnChoices;
+import io.landfall.contract.internal.columns.HeaderTimeline;
+import io.landfall.contract.internal.columns.HeaderTimeline.Period;
+import io.landfall.contract.internal.columns.HeaderTimeline.Spelling;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The headers of a dataset against time, ordered for people. */
+public record ShownHeaders(DatasetContract contract, HeaderTimeline timeline) {
+    private static final String FIELD = "header.";
+
+    /** The headers that not all periods have. Those of one column stand together, and new columns last. */
+    public List<Spelling> changing() {
+        return timeline.spellings().stream()
+                .filter(spelling -> !isSteady(spelling))
+                .sorted(Comparator.comparingInt(spelling -> contract.indexOf(spelling.column()) < 0
+                        ? Integer.MAX_VALUE
+                        : contract.indexOf(spelling.column())))
+                .toList();
+    }
+
+    /** The headers that never changed. */
+    public List<String> steady() {
+        return timeline.spellings().stream()
+                .filter(this::isSteady)
+                .map(Spelling::header)
+                .toList();
+    }
+
+    private boolean isSteady(Spelling spelling) {
+        return !spelling.open()
+                && spelling.periods().size() == timeline.periods().size();
+    }
+
+    /** The columns that an open header can be: those that none of its files has under another name. */
+    public List<Column> candidates(Spelling open) {
+        return contract.columns().stream()
+                .filter(contract.reading()::hasField)
+                .filter(column -> column.name().equals(open.column())
+                        || timeline.spellings().stream()
+                                .filter(other -> !other.open() && other.column().equals(column.name()))
+                                .flatMap(other -> other.periods().stream())
+                                .noneMatch(open.periods()::contains))
+                .toList();
+    }
+
+    /** How many files wait. */
+    public int waiting() {
+        return timeline.periods().stream().mapToInt(Period::waiting).sum();
+    }
+
+    /** The days of a period. */
+    public static String days(Period period, Texts texts) {
+        return texts.day(period.first())
+                + (period.first().equals(period.last()) ? "" : " – " + texts.day(period.last()));
+    }
+
+    /** The name of the form's field for a header. */
+    public static String field(Spelling spelling) {
+        return FIELD + spelling.header();
+    }
+
+    /** What a person chose in the form. */
+    static ColumnChoices chosen(Map<String, List<String>> form) {
+        return new ColumnChoices(form.entrySet().stream()
+                .filter(field -> field.getKey().startsWith(FIELD))
+                .map(field -> new ColumnChoices.Header(
+                        field.getKey().substring(FIELD.length()),
+                        field.getValue().stream().limit(1).collect(Collectors.joining())))
+                .toList());
+    }
+}

@@ -1,0 +1,28 @@
+package io.landfall.contract.internal.columns;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.message.Message;
+
+/**
+ * A change that a contract needs to hold all values of a file, and that changes no stored value.
+ *
+ * @param subject the header of a new column, or else the name of a column
+ * @param value a type as an edit names it, or a format
+ * @param note what people read about the file after the change
+ */
+public record Growth(Kind kind, String subject, String value, Message note) {
+    /** What changes. */
+    public enum Kind {
+        NEW_COLUMN,
+        TYPE,
+        FORMAT,
+        /** The order of day and month is no longer only assumed. It has neither subject nor value. */
+        PROVEN_ORDER
+    }
+
+    /** Whether the columns and types of a contract follow its files. */
+    public static boolean isAllowedBy(DatasetContract contract) {
+        return contract.series().isPresent() && contract.reading().mode() == Mode.ASK;
+    }
+}

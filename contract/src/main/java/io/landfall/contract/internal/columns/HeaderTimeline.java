@@ -1,0 +1,44 @@
+package io.landfall.contract.internal.columns;
+
+import io.landfall.contract.layout.Layout;
+import java.time.LocalDate;
+import java.util.List;
+
+/**
+ * The spellings of a dataset's headers against time, as the job writes them for the web page.
+ *
+ * @param periods the oldest first
+ * @param question the id of an open question about changed columns; empty if there is none
+ * @param choice its recommended choice, as a command names it
+ * @param basis names the state of history and contract that it shows
+ */
+public record HeaderTimeline(
+        List<Period> periods, List<Spelling> spellings, String question, String choice, String basis) {
+    /** Copies the lists. */
+    public HeaderTimeline {
+        periods = List.copyOf(periods);
+        spellings = List.copyOf(spellings);
+    }
+
+    /**
+     * Files in a row that have the same header.
+     *
+     * @param waiting how many of them wait with a question about their columns
+     */
+    public record Period(LocalDate first, LocalDate last, int waiting) {}
+
+    /**
+     * One header.
+     *
+     * @param column as in {@link ColumnChoices.Header}: what it is, or what is proposed if it is open
+     * @param open whether files wait to learn what it is
+     * @param periods the indexes of those that have it
+     * @param values a few, as written
+     */
+    public record Spelling(String header, String column, boolean open, List<Integer> periods, List<String> values) {}
+
+    /** Where that of a dataset is kept. */
+    public static String path(String dataset) {
+        return Layout.SHOWN + "/" + dataset + "/headers.json";
+    }
+}

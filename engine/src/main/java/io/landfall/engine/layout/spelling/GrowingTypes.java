@@ -1,0 +1,124 @@
+package io.landfall.engine.layout.spelling;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Spelling.DateOrder;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.value.TimeTypes;
+import io.landfall.engine.value.WrittenTime;
+import io.landfall.format.record.CellType;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds what the values of a file add to the types of its contract: more digits, times of day, and the order of day and month. */
+final class GrowingTypes {
+    private final DatasetContract contract;
+    private final Decisions decisions;
+
+    GrowingTypes(DatasetContract contract, Decisions decisions) {
+        this.contract = contract;
+        this.decisions = decisions;
+    }
+
+    void ofNumbers(ColumnEvidence evidence, String decimalSign) {
+        Column column = evidence.column;
+        if (mayWiden(column)) {
+            evidence.wider
+                    .than(column.type(), decimalSign)
+                    .ifPresent(type -> decisions.need(new Growth(
+                            Growth.Kind.TYPE,
+                            column.name(),
+                            type,
+                            Message.of("reading.wider-numbers").with("column", Decisions.shown(column.source())))));
+        }
+    }
+
+    /** In a key, or in a column with a pattern or a list of values, another kind of value is a mistake. */
+    private boolean mayWiden(Column column) {
+        return Growth.isAllowedBy(contract)
+                && column.pattern().isEmpty()
+                && column.allowed().isEmpty()
+                && contract.reading().hasField(column)
+                && contract.fileRules().keys().stream().noneMatch(key -> key.contains(column.name()));
+    }
+
+    void ofTimes(ColumnEvidence evidence, Optional<DateOrder> order) {
+        Column column = evidence.column;
+        String format = TimeTypes.format(column.type());
+        if (column.type() instanceof ColumnType.Date date && evidence.hasClock() && mayWiden(column)) {
+            if (hasOnlyFormat(date)
+                    && column.minimum().isEmpty()
+                    && column.maximum().isEmpty()) {
+                Message note = Message.of("reading.wider-times").with("column", Decisions.shown(column.source()));
+                decisions.need(new Growth(Growth.Kind.TYPE, column.name(), "timestamp", note));
+                decisions.need(new Growth(Growth.Kind.FORMAT, column.name(), withClock(format), note));
+            }
+        } else if (order.isPresent() && order.equals(evidence.times.provenOrder())) {
+            learn(evidence, order.get(), format);
+        }
+    }
+
+    /** Another type loses the language and the century. */
+    private static boolean hasOnlyFormat(ColumnType.Date date) {
+        return date.equals(new ColumnType.Date(date.format()));
+    }
+
+    private static String withClock(String format) {
+        return formats(format).map(one -> one + " HH:mm:ss").collect(Collectors.joining(ColumnType.OR));
+    }
+
+    private static Stream<String> formats(String all) {
+        return Stream.of(all.split(Pattern.quote(ColumnType.OR), -1));
+    }
+
+    /** Senders may each have their own order, so only a dataset without them learns one. */
+    private void learn(ColumnEvidence evidence, DateOrder order, String format) {
+        if (!Growth.isAllowedBy(contract)
+                || !contract.senders().all().isEmpty()
+                || order == DateOrder.YMD
+                || evidence.cells.has(CellType.DATE)) {
+            return;
+        }
+        Column column = evidence.column;
+        List<String> ordered = formats(format)
+                .filter(one -> !one.startsWith("yyyy") && !one.contains("MMM"))
+                .filter(one -> DayOrder.ofFormat(one).isPresent())
+                .toList();
+        boolean isOpen = contract.reading().open().contains(Question.Kind.DATE_ORDER.topic(""));
+        Optional<WrittenTime> example = evidence.times.examples().stream()
+                .map(TimeEvidence.Example::time)
+                .filter(time -> TimeTypes.isPlain(time, column.type())
+                        && time.date().filter(date -> date.fixed().isEmpty()).isPresent())
+                .findFirst();
+        if (example.isEmpty() || evidence.times.hasDots() || !(isOpen || ordered.isEmpty())) {
+            return;
+        }
+        String shown = example.get().pattern(order).replaceAll("\\b([Md])\\1\\b", "$1");
+        Message note = Message.of("reading.order-learned")
+                .with("column", Decisions.shown(column.source()))
+                .with("format", shown);
+        decisions.need(new Growth(
+                Growth.Kind.FORMAT,
+                column.name(),
+                Stream.concat(formats(format).filter(one -> !ordered.contains(one)), Stream.of(shown))
+                        .collect(Collectors.joining(ColumnType.OR)),
+                note));
+        // The topic stands for all columns, and this file says nothing of the others.
+        if (isOpen && contract.columns().stream().filter(GrowingTypes::hasOrder).allMatch(column::equals)) {
+            decisions.need(new Growth(Growth.Kind.PROVEN_ORDER, "", "", note));
+        }
+    }
+
+    private static boolean hasOrder(Column column) {
+        return (column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp)
+                && formats(TimeTypes.format(column.type()))
+                        .anyMatch(one -> !one.startsWith("yyyy") && !one.contains("MMM") && one.contains("M"));
+    }
+}

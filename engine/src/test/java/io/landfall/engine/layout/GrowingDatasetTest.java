@@ -1,0 +1,190 @@
+package io.landfall.engine.layout;
+
+import static io.landfall.engine.layout.Sales.ASK;
+import static io.landfall.engine.layout.Sales.BODY;
+import static io.landfall.engine.layout.Sales.HEADER;
+import static io.landfall.engine.layout.Sales.ROWS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.columns.ColumnChoices;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.date.NamedPeriod;
+import io.landfall.engine.inspection.InspectContent;
+import io.landfall.engine.layout.decision.Surroundings;
+import io.landfall.engine.manifest.Inspection;
+import io.landfall.format.source.BytesOriginal;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How files are read under a contract whose columns and types follow them. */
+class GrowingDatasetTest {
+    private static final DatasetContract SERIES = series(Sales.COLUMNS);
+
+    private static DatasetContract series(String columns) {
+        return Reading.contract(columns, "reading: ask", "series: additions");
+    }
+
+    private static Inspection inspect(DatasetContract contract, String text, Surroundings around) throws IOException {
+        return new InspectContent(contract, Long.MAX_VALUE, Map.of(), around)
+                .inspect(new BytesOriginal(Reading.utf8(text)));
+    }
+
+    private static List<String> growth(DatasetContract contract, String text) throws IOException {
+        return inspect(contract, text, Surroundings.NONE).growth().stream()
+                .map(change -> (change.subject() + " " + change.value()).strip())
+                .toList();
+    }
+
+    private static List<String> renames(Question question, int choice) {
+        return ColumnChoices.parse(question.choices().get(choice).value()).orElseThrow().renames().stream()
+                .map(rename -> rename.header() + " = " + rename.column())
+                .toList();
+    }
+
+    @Test
+    void takesSingleRowsWithEmptyFieldsBeyondTheLastColumn() throws IOException {
+        String text = HEADER + BODY.replace("20.25", "20.25,,");
+        assertThat(Reading.of(SERIES, text).rows()).isEqualTo(ROWS);
+        assertThat(Reading.of(ASK, text).rejected()).isEqualTo(1);
+        assertThat(Reading.of(SERIES, HEADER + BODY.replace("20.25", "20,25")).rejected())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void rejectsARowWhoseValueMovedIntoAnEmptyLastColumn() throws IOException {
+        Reading reading = Reading.of(
+                series(Sales.COLUMNS + ", {name: note, logicalType: string}"),
+                "Day,Shop,Pieces,Amount,note\n" + BODY.replace("\n", ",\n").replace("1200.00", "1,200.00"));
+        assertThat(reading.rejected()).isEqualTo(1);
+    }
+
+    @Test
+    void readsTheDeclaredOrderWithDaysOfAnotherWidth() throws IOException {
+        DatasetContract contract =
+                series(Sales.COLUMNS.replace("date}", "date, logicalTypeOptions: {format: M/dd/yyyy}}"));
+        assertThat(Reading.of(contract, HEADER + "6/2/2025,North,1,2\n").rows())
+                .containsExactly("2025-06-02|North|1|2.00");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2025-06-03/sales.csv,2025-06-02", "sales Feb 2025.csv,2025-02-06", "2025/Q2 2025.csv,2025-06-02"})
+    void takesTheOrderOfDayAndMonthFromThePath(String path, String day) throws IOException {
+        String text = HEADER + "6/2/2025,North,1,2\n";
+        Inspection found = inspect(SERIES, text, new Surroundings(NamedPeriod.containing(SERIES, path), Map::of));
+        assertThat(Reading.of(SERIES, Reading.utf8(text), Long.MAX_VALUE, found).rows())
+                .containsExactly(day + "|North|1|2.00");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sales 2025.csv", "2025-09-01.csv", "sales.csv"})
+    void asksIfThePathFitsBothOrdersOrNone(String path) {
+        assertThatThrownBy(() -> inspect(
+                        SERIES,
+                        HEADER + "6/2/2025,North,1,2\n",
+                        new Surroundings(NamedPeriod.containing(SERIES, path), Map::of)))
+                .hasMessageContaining("6/2/2025");
+    }
+
+    @Test
+    void learnsAnOrderThatAFileProves() throws IOException {
+        assertThat(growth(SERIES, HEADER + "06/23/2025,North,1,2\n")).containsExactly("day yyyy-MM-dd | M/d/yyyy");
+        assertThat(growth(ASK, HEADER + "06/23/2025,North,1,2\n")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "2.5,1.00;pieces decimal(18,2)",
+                "2,1.0625;amount decimal(18,4)",
+                "2,12345678901.5;amount decimal(18,2)",
+                "2,0.333333333;amount number"
+            })
+    void widensATypeThatHasNoRoomForAValue(String values, String type) throws IOException {
+        String text = HEADER + BODY + "2025-03-04,East," + values + "\n";
+        assertThat(growth(SERIES, text)).containsExactly(type);
+        assertThat(growth(ASK, text)).isEmpty();
+    }
+
+    @Test
+    void widensNeitherForBinaryNoiseNorInAKey() throws IOException {
+        assertThat(growth(SERIES, HEADER + "2025-03-04,East,2.0,0.30000000000000004\n"))
+                .isEmpty();
+        assertThat(growth(
+                        series(Sales.COLUMNS.replace("integer", "integer, primaryKey: true")),
+                        HEADER + BODY + "2025-03-04,East,2.5,1\n"))
+                .isEmpty();
+    }
+
+    @Test
+    void addsNewColumnsWithTypesThatRejectNothing() throws IOException {
+        assertThat(growth(SERIES, """
+                        Day,Shop,Pieces,Amount,Boxes,Weight,Paid,Gate,Remark
+                        2025-03-01,North,3,10.50,1,2,2025-04-01,7,5
+                        2025-03-02,South,4,20.25,,2.5,2025-04-02,007,late
+                        """))
+                .containsExactly("Boxes integer", "Weight decimal(18,2)", "Paid date", "Gate string", "Remark string");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ask,true", "strict,true", "'',true", "ask,false"})
+    void anOlderContractIsAmberOnlyWhereZerosJoinValues(String mode, boolean isUneven) throws IOException {
+        DatasetContract contract =
+                mode.isEmpty() ? Sales.RELEASE_1 : Reading.contract(Sales.COLUMNS, "reading: " + mode);
+        String text = HEADER + "2025-03-01,North,004,0.50\n2025-03-02,South," + (isUneven ? "4" : "114") + ",1\n";
+        assertThat(Reading.of(contract, text).trial().notes().stream().map(note -> note.code()))
+                .isEqualTo(isUneven ? List.of("unusual.leading-zeros") : List.of());
+    }
+
+    @Test
+    void asksOnceAboutAllChangedColumns() throws IOException {
+        String text = "Day,Shops,Van,Peices,Amount\n2025-03-01,North,red,3,10.50\n";
+        Question question = Reading.question(SERIES, text);
+        assertThat(renames(question, 0)).containsExactly("Shops = shop", "Peices = pieces");
+        assertThat(question.choices().get(0).rows()).containsExactly(List.of("2025-03-01", "North", "3", "10.50"));
+        assertThat(Reading.answered(SERIES, text, 0).rows()).containsExactly(ROWS.get(0));
+    }
+
+    @Test
+    void aColumnThatWentEarlierRaisesNoQuestionAboutANewOne() throws IOException {
+        String text = "Day,Shop,Amount,Weight\n2025-03-01,North,10.50,350\n";
+        assertThat(renames(Reading.question(SERIES, text), 1)).containsExactly("Weight = pieces");
+        assertThat(inspect(SERIES, text, new Surroundings(day -> false, () -> Map.of("pieces", List.of())))
+                        .growth())
+                .hasSize(1);
+    }
+
+    @Test
+    void takesAWideTableOfWhichManyColumnsTurnOverAndRefusesAnotherOne() throws IOException {
+        DatasetContract wide = series(IntStream.range(0, 50)
+                .mapToObj(n -> "{name: c" + n + ", logicalType: integer}")
+                .collect(Collectors.joining(", ")));
+        String text = IntStream.range(25, 75).mapToObj(n -> "c" + n).collect(Collectors.joining(",")) + "\n"
+                + "1,".repeat(49) + "1\n";
+        assertThat(renames(Reading.question(wide, text), 0)).isEmpty();
+        assertThat(Reading.answered(wide, text, 0).rows()).containsExactly("|".repeat(25) + "1|".repeat(24) + "1");
+        assertThatThrownBy(() -> Reading.of(SERIES, "Day,Room,Guests,Hours\n" + BODY))
+                .hasMessageContaining("a table of other columns");
+    }
+
+    @Test
+    void findsAHeaderThatGotASecondLevelAndOffersBothGroups() throws IOException {
+        String text = """
+                Day,,Sold,,Returned,
+                ,Shop,Pieces,Amount,Pieces,Amount
+                2025-03-01,North,3,10.50,1,2.50
+                """;
+        Question question = Reading.question(SERIES, text);
+        assertThat(renames(question, 0)).containsExactly("Sold Pieces = pieces", "Sold Amount = amount");
+        assertThat(renames(question, 1)).containsExactly("Returned Pieces = pieces", "Returned Amount = amount");
+        assertThat(Reading.answered(SERIES, text, 1).rows()).containsExactly("2025-03-01|North|1|2.50");
+    }
+}

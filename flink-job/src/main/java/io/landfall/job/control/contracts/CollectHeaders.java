@@ -1,0 +1,210 @@
+package io.landfall.job.control.contracts;
+
+import io.landfall.contract.answer.Choices;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.columns.ColumnChoices;
+import io.landfall.contract.internal.columns.HeaderTimeline;
+import io.landfall.contract.internal.columns.HeaderTimeline.Period;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.text.UntrustedText;
+import io.landfall.engine.date.NamedPeriod;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.FirstHeader;
+import io.landfall.engine.layout.header.HeaderHistory;
+import io.landfall.job.landing.commit.Commits;
+import io.landfall.job.landing.commit.KnownFile;
+import io.landfall.job.landing.commit.KnownFiles;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Reads the headers of a dataset's files from their raw copies: of those that wait with changed columns, and of some that count. */
+final class CollectHeaders {
+    /** Of the files that count, evenly spread over time; of waiting files, so many different headers. */
+    private static final int MAX_FILES = 30;
+
+    private static final int EXAMPLES = 3;
+    private static final int MAX_LENGTH = 40;
+
+    private final Hdfs hdfs;
+    private final KnownFiles known;
+    private final DatasetContract contract;
+
+    /** A header that was read, and the files that it stands for. */
+    private record Seen(Period period, FirstHeader header) {
+        List<String> names() {
+            return header.fields().stream().map(HeaderHistory.Field::header).toList();
+        }
+    }
+
+    CollectHeaders(Hdfs hdfs, DatasetContract contract) {
+        this.hdfs = hdfs;
+        this.known = new KnownFiles(hdfs);
+        this.contract = contract;
+    }
+
+    /** Writes the timeline, unless the kept one is of the same state. */
+    HeaderTimeline write() throws IOException {
+        String path = HeaderTimeline.path(contract.dataset());
+        String basis = Commits.of(hdfs).read(contract.dataset(), DatasetState::number) + " " + contract.sha256();
+        Optional<HeaderTimeline> kept = hdfs.read(path)
+                .map(json -> Json.read(json, HeaderTimeline.class))
+                .filter(timeline -> timeline.basis().equals(basis));
+        if (kept.isPresent()) {
+            return kept.get();
+        }
+        HeaderTimeline timeline = timeline(basis);
+        hdfs.write(path, Json.bytes(timeline));
+        return timeline;
+    }
+
+    private HeaderTimeline timeline(String basis) throws IOException {
+        List<Seen> seen = stored();
+        Map<String, String> proposed = new HashMap<>();
+        List<Question> questions = new ArrayList<>();
+        for (List<LedgerEntry> alike : waiting()) {
+            Question question = alike.get(0).question().orElseThrow();
+            List<LocalDate> dates =
+                    alike.stream().map(CollectHeaders::dateOf).sorted().toList();
+            read(alike.get(0), new Period(dates.get(0), dates.get(dates.size() - 1), alike.size()))
+                    .ifPresent(seen::add);
+            questions.add(question);
+            for (ColumnChoices.Header each :
+                    ColumnChoices.proposedBy(question).orElseThrow().headers()) {
+                proposed.merge(
+                        each.header(), each.column(), (one, other) -> one.equals(ColumnChoices.ADD) ? other : one);
+            }
+        }
+        List<Seen> periods = joined(seen);
+        Optional<Question> first = questions.stream().findFirst();
+        return new HeaderTimeline(
+                periods.stream().map(Seen::period).toList(),
+                spellings(periods, proposed),
+                first.map(Question::id).orElse(""),
+                first.map(question -> Choices.argument(question.choices().get(0)))
+                        .orElse(""),
+                basis);
+    }
+
+    private List<Seen> stored() throws IOException {
+        List<Version> versions = Commits.of(hdfs).read(contract.dataset(), DatasetState::counting).stream()
+                .sorted(Comparator.comparing(CollectHeaders::dateOf))
+                .toList();
+        int count = Math.min(MAX_FILES, versions.size());
+        List<Seen> seen = new ArrayList<>();
+        for (int n = 0; n < count; n++) {
+            Version version = versions.get((int) ((long) n * (versions.size() - 1) / Math.max(1, count - 1)));
+            read(known.entry(version.stored().file()), new Period(dateOf(version), dateOf(version), 0))
+                    .ifPresent(seen::add);
+        }
+        return seen;
+    }
+
+    /** The files of each question. */
+    private List<List<LedgerEntry>> waiting() throws IOException {
+        Map<String, List<LedgerEntry>> byQuestion = new LinkedHashMap<>();
+        for (KnownFile file : known.all(contract.dataset(), Optional.empty())) {
+            if (file.status() == FileStatus.WAITS) {
+                LedgerEntry entry = known.entry(file.place().file());
+                entry.question()
+                        .filter(ColumnChoices::areAskedBy)
+                        .ifPresent(question -> byQuestion
+                                .computeIfAbsent(question.id(), any -> new ArrayList<>())
+                                .add(entry));
+            }
+        }
+        return byQuestion.values().stream().limit(MAX_FILES).toList();
+    }
+
+    private Optional<Seen> read(LedgerEntry entry, Period period) throws IOException {
+        if (entry.raw().isEmpty() || !hdfs.exists(entry.raw().get().path())) {
+            return Optional.empty();
+        }
+        return FirstHeader.of(contract, hdfs.original(entry.raw().get(), entry.bytes()), entry.allAnswers())
+                .map(header -> new Seen(period, header));
+    }
+
+    private static LocalDate dateOf(Version version) {
+        return version.facts()
+                .span()
+                .map(Span::last)
+                .map(LocalDateTime::toLocalDate)
+                .orElseGet(() -> dateOf(version.name(), version.modified()));
+    }
+
+    private static LocalDate dateOf(LedgerEntry entry) {
+        return dateOf(entry.file().name(), entry.modified());
+    }
+
+    private static LocalDate dateOf(String path, Instant modified) {
+        return NamedPeriod.of(path).map(NamedPeriod::last).orElse(LocalDate.ofInstant(modified, ZoneOffset.UTC));
+    }
+
+    private static List<Seen> joined(List<Seen> seen) {
+        List<Seen> periods = new ArrayList<>();
+        for (Seen next : seen.stream()
+                .sorted(Comparator.comparing(each -> each.period().first()))
+                .toList()) {
+            int last = periods.size() - 1;
+            if (last >= 0
+                    && periods.get(last).period().waiting() + next.period().waiting() == 0
+                    && periods.get(last).names().equals(next.names())) {
+                Period both = new Period(
+                        periods.get(last).period().first(), next.period().last(), 0);
+                periods.set(last, new Seen(both, next.header()));
+            } else {
+                periods.add(next);
+            }
+        }
+        return periods;
+    }
+
+    /** Each header as it is written, since an answer goes by that. */
+    private List<HeaderTimeline.Spelling> spellings(List<Seen> periods, Map<String, String> proposed) {
+        List<List<String>> names = periods.stream().map(Seen::names).toList();
+        Map<String, HeaderTimeline.Spelling> byHeader = new LinkedHashMap<>();
+        for (Seen seen : periods) {
+            for (int field = 0; field < seen.header().fields().size(); field++) {
+                HeaderHistory.Field found = seen.header().fields().get(field);
+                int column = seen.header().columns().get(field);
+                boolean isOpen = column < 0 && proposed.containsKey(found.header());
+                if (!found.header().isEmpty() && (isOpen || !byHeader.containsKey(found.header()))) {
+                    byHeader.put(
+                            found.header(),
+                            new HeaderTimeline.Spelling(
+                                    found.header(),
+                                    column >= 0
+                                            ? contract.columns().get(column).name()
+                                            : proposed.getOrDefault(found.header(), ColumnChoices.LEAVE_OUT),
+                                    isOpen,
+                                    IntStream.range(0, names.size())
+                                            .filter(period -> names.get(period).contains(found.header()))
+                                            .boxed()
+                                            .toList(),
+                                    found.values().stream()
+                                            .distinct()
+                                            .limit(EXAMPLES)
+                                            .map(value -> UntrustedText.line(value, MAX_LENGTH))
+                                            .toList()));
+                }
+            }
+        }
+        return List.copyOf(byHeader.values());
+    }
+}
