@@ -16,6 +16,7 @@ import io.landfall.job.landing.history.FileHistory;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -199,26 +200,40 @@ final class LostUnits {
                                         : last.decision().successor()));
     }
 
-    private List<Place> places(Map<String, List<LedgerEntry>> entries, Map<String, Version> versions) {
-        List<Place> places = new ArrayList<>();
-        for (LedgerEntry entry : entries.values().stream().flatMap(List::stream).toList()) {
-            Place old = state.place(entry.file().fileId()).orElseThrow();
-            String held = !isForgotten(old.version())
-                    ? old.version()
-                    : state.versionsAt(entry.file().fileId()).stream()
-                            .map(version -> versions.getOrDefault(version.id(), version))
-                            .filter(version -> version.status() == Status.ACCEPTED)
-                            .max(Comparator.comparing(Version::modified))
-                            .map(Version::id)
-                            .orElse("");
-            if (entry.file().generation() >= old.file().generation()) {
-                places.add(new Place(entry.file(), entry.unit(), Place.Outcome.of(entry), held, old.gone()));
+    /** No place may name a forgotten version, or the state would know its bytes as expired. */
+    private Collection<Place> places(Map<String, List<LedgerEntry>> entries, Map<String, Version> versions) {
+        Map<String, Place> places = new LinkedHashMap<>();
+        for (Place old : state.places()) {
+            if (isForgotten(old.version()) && !old.file().wasCollected()) {
+                places.put(
+                        old.file().fileId(),
+                        new Place(old.file(), old.unit(), old.outcome(), held(old, versions), old.gone()));
             }
         }
-        return places;
+        for (LedgerEntry entry : entries.values().stream().flatMap(List::stream).toList()) {
+            Place old = state.place(entry.file().fileId()).orElseThrow();
+            if (entry.file().generation() >= old.file().generation()) {
+                places.put(
+                        old.file().fileId(),
+                        new Place(
+                                entry.file(), entry.unit(), Place.Outcome.of(entry), held(old, versions), old.gone()));
+            }
+        }
+        return places.values();
     }
 
-    private static Effect.Slice slice(Version version, long added, long removed) {
+    private String held(Place place, Map<String, Version> versions) {
+        return !isForgotten(place.version())
+                ? place.version()
+                : state.versionsAt(place.file().fileId()).stream()
+                        .map(version -> versions.getOrDefault(version.id(), version))
+                        .filter(version -> version.status() == Status.ACCEPTED)
+                        .max(Comparator.comparing(Version::modified))
+                        .map(Version::id)
+                        .orElse("");
+    }
+
+    static Effect.Slice slice(Version version, long added, long removed) {
         return new Effect.Slice(version.sender(), "", version.facts().span(), added, 0, removed, List.of());
     }
 }

@@ -6,8 +6,8 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.HistoryLayout;
-import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Snapshots;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -74,8 +74,9 @@ final class Recovery {
                 writer.log().sealedOtherwise().add(id);
             }
         }
+        boolean isTorn = isInForce && !changes.isEmpty();
         if (writer.log().state().number() > 0
-                && !(endUnits(units) && (changes.isEmpty() || !isInForce || decideAgain()))) {
+                && !(isTorn ? replay(changes) && endUnits(units) && decideAgain() : endUnits(units))) {
             return false;
         }
         for (String name : lost) {
@@ -103,6 +104,16 @@ final class Recovery {
         }
     }
 
+    /** Restores what lost changes did to paths that have changed again since. */
+    private boolean replay(List<Long> changes) throws IOException {
+        DatasetState state = writer.log().state();
+        Change.Cause cause = cause(Message.NONE);
+        List<Version> versions = new LostChanges(hdfs, dataset, state, writer.comparing())
+                .versions(Set.copyOf(changes), entries(), cause);
+        return versions.isEmpty()
+                || writer.amend(under -> marked(LostChanges.change(state, versions, under, cause)), Map.of());
+    }
+
     /** Also finds the ended rows anew, which a lost change may have had. */
     private boolean endUnits(Set<String> units) throws IOException {
         LostUnits lost = new LostUnits(hdfs, dataset, writer.log().state(), units);
@@ -113,19 +124,18 @@ final class Recovery {
                 entries);
     }
 
-    /** Decides about the files that lost changes had brought or withdrawn, as if they came now. */
+    /** Decides about the other files that lost changes had brought or withdrawn, as if they came now. */
     private boolean decideAgain() throws IOException {
-        for (LedgerEntry entry : withoutChange()) {
-            Comparing under = writer.comparing();
+        for (LedgerEntry entry : entries()) {
             DatasetState state = writer.log().state();
+            if (state.hasSeen(entry.file())) {
+                continue;
+            }
+            Comparing under = writer.comparing();
             Change change = under.change(
                     state,
                     cause(Message.NONE),
                     new UnitSteps(hdfs, under, state).again(entry, LastingAnswers.read(hdfs, dataset)));
-            List<Place> places = change.places().stream()
-                    .filter(place -> !state.hasSeen(entry.file())
-                            || !place.file().fileId().equals(entry.file().fileId()))
-                    .toList();
             Change decided = new Change(
                     change.number(),
                     change.cause(),
@@ -134,7 +144,7 @@ final class Recovery {
                     change.versions(),
                     change.before(),
                     change.rows(),
-                    places,
+                    change.places(),
                     change.effect());
             if (!writer.log().append(marked(decided), Map.of())) {
                 return false;
@@ -143,17 +153,13 @@ final class Recovery {
         return true;
     }
 
-    /** A later generation of its path may hide that the state lacks an entry's version. */
-    private List<LedgerEntry> withoutChange() throws IOException {
-        DatasetState state = writer.log().state();
+    /** Those that have not expired, the earliest first. */
+    private List<LedgerEntry> entries() throws IOException {
         Instant kept = hdfs.ledger().keptSince(dataset);
         List<LedgerEntry> found = new ArrayList<>();
         for (String id : Unadopted.units(hdfs, dataset, kept)) {
             hdfs.ledger().entries(new UnitRef(dataset, id)).orElse(List.of()).stream()
                     .filter(entry -> !entry.sealedAt().isBefore(kept))
-                    .filter(entry -> !state.hasSeen(entry.file())
-                            || (Entries.hasRows(entry)
-                                    && state.versionsWith(entry.sha256()).isEmpty()))
                     .forEach(found::add);
         }
         found.sort(Comparator.comparing(LedgerEntry::sealedAt)

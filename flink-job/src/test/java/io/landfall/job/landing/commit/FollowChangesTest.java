@@ -19,7 +19,6 @@ import io.landfall.contract.message.Message;
 import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.history.Step;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,11 +48,6 @@ class FollowChangesTest {
     @TempDir
     private Path folder;
 
-    private StoredSales sales(String property) throws IOException {
-        return new StoredSales(
-                "file:" + folder.resolve("root"), Files.createDirectory(folder.resolve("tables")), property);
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -64,7 +58,7 @@ class FollowChangesTest {
                 "series, value: snapshots"
             })
     void ledgerAndCurrentRowsFollowARandomHistory(String property) throws Exception {
-        StoredSales sales = sales(property);
+        StoredSales sales = StoredSales.local(folder, property);
         Commits process = sales.process();
         for (int step = 0; step < Integer.getInteger("steps", 30); step++) {
             try {
@@ -169,7 +163,7 @@ class FollowChangesTest {
 
     @Test
     void aFileThatIsLeftOutDuringAnUpgradeKeepsItsReportsInRelease11() throws Exception {
-        StoredSales sales = sales("");
+        StoredSales sales = StoredSales.local(folder, "");
         sales.hdfs.delete(HistoryLayout.IN_FORCE);
         sales.writeAsBefore(sales.next("a", "1,1\n2,1"));
         sales.writeAsBefore(sales.next("b", "1,1\n2,2"));

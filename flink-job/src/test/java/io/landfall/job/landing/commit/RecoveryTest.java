@@ -3,13 +3,14 @@ package io.landfall.job.landing.commit;
 import static io.landfall.job.landing.commit.StoredSales.DATASET;
 import static io.landfall.job.landing.commit.StoredSales.file;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
@@ -18,17 +19,17 @@ import io.landfall.contract.ledger.KeptRows;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
-import io.landfall.engine.history.ImpossibleStepException;
+import io.landfall.contract.message.Message;
 import io.landfall.engine.history.Step;
 import io.landfall.job.landing.history.FileHistory;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Histories whose files were lost with a host, or removed by release 1.1 after a rollback. */
@@ -41,10 +42,7 @@ class RecoveryTest {
     private Path folder;
 
     private void start(String series) throws IOException {
-        sales = new StoredSales(
-                "file:" + folder.resolve("root"),
-                Files.createDirectory(folder.resolve("tables")),
-                series.isEmpty() ? "" : "series, value: " + series);
+        sales = StoredSales.local(folder, series.isEmpty() ? "" : "series, value: " + series);
         process = sales.process();
     }
 
@@ -123,6 +121,80 @@ class RecoveryTest {
                 .containsExactly("3,3\n4,3");
     }
 
+    /** A step is rows under the name "a", or a command. "?" loses its change, and "!" also its unit. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            additions | 1,1; ?withdraw; 5,1                         | 5,1
+            additions | ?1,1 2,1; ?withdraw; 1,1 2,2                | 1,1 2,2
+            additions | 1,1; ?withdraw; 5,1; ?withdraw; 7,1         | 7,1
+            additions | 1,1; withdraw; reinstate; ?1,2; 1,3         | 1,3
+            additions | ?1,1; withdraw; reinstate                   | 1,1
+            additions | 1,1; ?withdraw; reinstate                   | 1,1
+            additions | 1,1 2,1; ?1,1 2,2; 1,1 2,3                  | 1,1 2,3
+            additions | 1,1 2,1; !1,1 2,2; 1,1 2,3                  | 1,1 2,3
+            additions | ?1,1 2,1; ?1,1 2,2; 1,1 2,3                 | 1,1 2,3
+            additions | 1,1 2,1; ?1,1 2,2; ?1,1 2,3; 1,1 2,4        | 1,1 2,4
+            ''        | 1,1; ?2,1; 3,1                              | 3,1
+            ''        | 1,1; !2,1; 3,1                              | 3,1
+            """)
+    void aLaterGenerationHidesNoLostChange(String series, String steps, String counting) throws Exception {
+        start(series);
+        List<Change> lostChanges = new ArrayList<>();
+        List<String> lostUnits = new ArrayList<>();
+        for (String step : steps.split("; ", -1)) {
+            String action = step.replaceFirst("^[?!]", "");
+            Change change = switch (action) {
+                case "withdraw" -> sales.withdraw(process, "a");
+                case "reinstate" ->
+                    sales.command(process, new Step.Restore(file("a", 1).key()));
+                default -> put("a", action);
+            };
+            if (!action.equals(step)) {
+                lostChanges.add(change);
+            }
+            if (step.startsWith("!")) {
+                lostUnits.addAll(change.units());
+            }
+        }
+        assertThat(rows()).as("before the loss").containsExactly(counting.split(" ", -1));
+        for (Change change : lostChanges) {
+            lose(change);
+        }
+        for (String unit : lostUnits) {
+            lose(unit);
+        }
+        restart();
+
+        assertThat(rows()).containsExactly(counting.split(" ", -1));
+        assertThat(sales.hdfs.ledger().counting(DATASET))
+                .map(entry -> sales.text(entry.sha256()))
+                .containsExactly(counting.replace(' ', '\n'));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lostBytesCountWhenTheyComeAgain(boolean isOpen) throws Exception {
+        start("additions");
+        put("a", "1,1");
+        if (!isOpen) {
+            sales.seal(
+                    process,
+                    sales.next("a", "broken,1")
+                            .failed(new LedgerEntry.Failure("parsing", "unreadable", Message.text("?"))));
+        }
+        lose(file("a", 1).key());
+        if (isOpen) {
+            sales.hdfs.write(Layout.queue(UnitRef.of(file("a", 1))), new byte[0]);
+        }
+        restart();
+        assertThat(rows()).isEmpty();
+        List<Place> holding = sales.state().placesOf(file("a", 1).key());
+
+        sales.seal(process, isOpen ? sales.entry("a", 1, "1,1") : sales.next("a", "1,1"));
+        assertThat(rows()).containsExactly("1,1");
+        assertThat(holding).isEmpty();
+    }
+
     @Test
     void keepsAnswersAndTakesALostFileAgain() throws Exception {
         start("additions");
@@ -195,9 +267,9 @@ class RecoveryTest {
         sales.hdfs.write(Layout.keptRows(DATASET), Json.bytes(new KeptRows(erased.sealedAt())));
         restart();
 
-        assertThatThrownBy(() ->
-                        sales.command(process, new Step.Restore(erased.file().key())))
-                .isInstanceOf(ImpossibleStepException.class);
+        assertThat(sales.state().version(erased.file().key()).orElseThrow().status())
+                .isEqualTo(Decision.Status.ERASED);
+        sales.command(process, new Step.Restore(erased.file().key())); // only admits the next copy
         assertThat(rows()).containsExactly("3,1");
     }
 }

@@ -23,6 +23,7 @@ import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.history.FileHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -64,8 +65,7 @@ final class StoredSales {
         this(root, folder, "");
     }
 
-    /** With one more property in its contract, such as {@code series, value: additions}. */
-    StoredSales(String root, Path folder, String property) throws IOException {
+    private StoredSales(String root, Path folder, String property) throws IOException {
         byte[] yaml = CONTRACT.formatted(property.isEmpty() ? "" : "  - {property: landfall." + property + "}\n")
                 .getBytes(StandardCharsets.UTF_8);
         contract = ContractReader.read("sales.odcs.yaml", yaml);
@@ -75,6 +75,17 @@ final class StoredSales {
         hdfs.write("raw/copy/original", new byte[0]);
         new ApplyContracts(hdfs, Clock.systemUTC())
                 .apply(List.of(new ContractReader.Document("sales.odcs.yaml", yaml)), "test");
+    }
+
+    /**
+     * In a local folder, and not through Hadoop's own local file system, which starts programs for each write.
+     *
+     * @param property one more of its contract, such as {@code series, value: additions}; may be empty
+     */
+    static StoredSales local(Path folder, String property) throws IOException {
+        Files.createDirectories(folder.resolve("root/tables"));
+        return new StoredSales(
+                Hdfs.scratchRoot(folder.resolve("root")), Files.createDirectory(folder.resolve("tables")), property);
     }
 
     static FileRef file(String name, int generation) {
