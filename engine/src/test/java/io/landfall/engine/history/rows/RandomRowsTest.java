@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Compares with loops over the texts of random files. */
 class RandomRowsTest {
     private final Map<Version, List<Row>> texts = new LinkedHashMap<>();
+    private boolean idIsFigure;
 
     private record Row(long number, String id, String day, String currency, String amount) {
         String line() {
@@ -61,6 +62,7 @@ class RandomRowsTest {
         Random random = new Random(seed);
         StoredDataset data = new StoredDataset(root);
         List<String> ids = List.of(INTEGER, TEXT, DECIMAL);
+        idIsFigure = ids.get(seed % 3).equals(DECIMAL);
         DatasetContract today = contract(ids.get(seed % 3) + ", unique: true", DATE, seed % 2 == 0 ? DECIMAL : DOUBLE);
         for (int unit = 0; unit < 9; unit++) {
             List<List<Row>> files = Stream.generate(() -> rows(random))
@@ -140,6 +142,12 @@ class RandomRowsTest {
 
     private Shared shared(Version version, Version other, By by) {
         Function<Row, String> text = by == By.KEY ? Row::id : Row::line;
+        if (by == By.LABELS) {
+            text = row -> String.join(",", idIsFigure ? "" : row.id(), row.day(), row.currency());
+            if (!areDistinct(version, text) || !areDistinct(other, text)) {
+                return shared(version, other, By.VALUES);
+            }
+        }
         List<Row> mine = paired(of(version), of(other), text, by == By.VALUES);
         return new Shared(
                 other.id(),
@@ -147,6 +155,10 @@ class RandomRowsTest {
                 numbers(paired(of(other), of(version), text, by == By.VALUES).stream()),
                 numbers(paired(mine, of(other), Row::line, false).stream()),
                 mine.stream().anyMatch(row -> !row.day().isEmpty()));
+    }
+
+    private boolean areDistinct(Version version, Function<Row, String> text) {
+        return of(version).stream().map(text).distinct().count() == of(version).size();
     }
 
     private void checkOwnRows(StoredVersionRows rows, Version version) throws IOException {
