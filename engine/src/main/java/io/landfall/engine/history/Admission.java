@@ -89,7 +89,7 @@ final class Admission {
         return doubts.ask(pending, open, forks);
     }
 
-    /** A lasting answer neither touches foreign rows nor lets an older file end newer rows. */
+    /** A lasting answer neither touches foreign rows nor lets a file end newer rows or those of another date. */
     private Optional<Answer> lastingAnswer(Case open, Map<Topic, Answer> lasting) {
         if (open.findings().isEmpty() || open.isForeign()) {
             return Optional.empty();
@@ -101,6 +101,7 @@ final class Admission {
                 .filter(answer -> open.findings().stream()
                         .allMatch(finding -> (answer == Answer.UPDATE && finding.topic() == Topic.REPEATS)
                                 || lasting.get(finding.topic()) == answer))
+                .filter(answer -> answer == Answer.ADD || !open.repeatsOtherDate(rules))
                 .filter(answer -> answer == Answer.ADD
                         || answer == Answer.STORE
                         || open.findings().stream()
@@ -207,6 +208,7 @@ final class Admission {
         if (status == Status.WAITING) {
             admit(pending, id, lasting);
         } else if (status == Status.ACCEPTED) {
+            displacement.catchUp(pending, id);
             Case open = standing(pending, id);
             Optional<Pending> known = answeredUnasked(pending, open, lasting);
             if (known.isPresent()) {
@@ -234,6 +236,7 @@ final class Admission {
             displacement.set(pending, id, Status.LEFT_OUT, "");
             return;
         }
+        displacement.catchUp(pending, id);
         Case open = waits ? tryOut(pending, id) : standing(pending, id);
         Answer answer = reply.answer() == Answer.STORE && !open.findings().isEmpty() && open.topic() == Topic.REPEATS
                 ? Answer.ADD
@@ -285,6 +288,7 @@ final class Admission {
         if (pending.accepted(id).isEmpty()) {
             return;
         }
+        displacement.catchUp(pending, id);
         for (Finding finding : standing(pending, id).findings()) {
             Version other = finding.other();
             if (other.status() != Status.ACCEPTED) {

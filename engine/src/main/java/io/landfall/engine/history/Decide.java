@@ -244,7 +244,7 @@ public final class Decide {
         }
     }
 
-    /** Rows that count again may repeat others, and open doubts may have other effects now. This changes no row. */
+    /** Rows that count again may repeat others, and open doubts may have other effects now. Rows change only if they can be read again. */
     private void reviewAccepted(DatasetState state, Pending before, Pending pending) throws IOException {
         Set<String> touched = pending.touched();
         Set<String> due = new LinkedHashSet<>();

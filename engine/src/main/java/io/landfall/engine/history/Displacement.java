@@ -47,6 +47,7 @@ final class Displacement {
             if (version.status() != Status.ACCEPTED
                     || !version.stored().equals(old.get().stored())) {
                 uncertainLosers(pending, old.get()).forEach(loser -> freed.add(loser.id()));
+                acceptedBeside(pending, version).forEach(loser -> freed.add(loser.id()));
             }
         }
         pending.put(version);
@@ -74,22 +75,46 @@ final class Displacement {
                 && (rows.isDamaged(version) || rows.isDamaged(other)));
     }
 
+    /** The versions with ended rows that a person may have accepted while this one could not be read. */
+    private static List<Version> acceptedBeside(Pending pending, Version winner) {
+        if (!pending.mayBeLinked(winner.decision().line())) {
+            return List.of();
+        }
+        return pending.all(loser -> loser.status() == Status.ACCEPTED
+                && !loser.id().equals(winner.id())
+                && !pending.ended(loser.id()).isEmpty()
+                && Links.accepts(loser, winner, 0));
+    }
+
     private void doubtIfDamaged(Pending pending, Version version) {
         if (rows.isDamaged(version)) {
             Doubts.note(pending, version.id(), List.of(Finding.uncompared(version)));
         }
     }
 
-    /** Finds the ended rows of an accepted version anew. */
-    void recalculate(Pending pending, Version version) throws IOException {
-        boolean hadEndedRows = !pending.ended(version.id()).isEmpty();
-        update(pending, version, loser -> false);
-        if (hadEndedRows) {
-            doubtIfDamaged(pending, version);
+    /**
+     * Finds the ended rows of an accepted version anew.
+     *
+     * @return false if some stay ended only because rows could not be read; the version is amber then
+     */
+    boolean recalculate(Pending pending, Version version) throws IOException {
+        return update(pending, version, loser -> false);
+    }
+
+    /** Makes up for the comparisons that the doubt of a version may be about. A doubt has the topic of its first reason only. */
+    void catchUp(Pending pending, String id) throws IOException {
+        Optional<Version> doubted = pending.accepted(id)
+                .filter(version -> version.decision()
+                        .doubt()
+                        .filter(doubt -> doubt.topic() == Doubt.Topic.UNCOMPARED
+                                || doubt.others().size() > 1)
+                        .isPresent());
+        if (doubted.isPresent()) {
+            update(pending, doubted.get(), pending::counts);
         }
     }
 
-    private void update(Pending pending, Version version, Predicate<Version> losers) throws IOException {
+    private boolean update(Pending pending, Version version, Predicate<Version> losers) throws IOException {
         RowSet own = pending.lost(version.id());
         if (rules.displacesByKey(version.stored().file())) {
             own = own.plus(rows.repeatedKeys(version, rules.firstKeyCounts()));
@@ -101,7 +126,30 @@ final class Displacement {
                 pending.end(loss.loser(), pending.ended(loss.loser().id()).plus(loss.rows()));
             }
         }
+        RowSet before = pending.ended(version.id());
         pending.end(version, own);
+        List<Version> unread =
+                before.minus(pending.ended(version.id())).isEmpty() ? List.of() : unread(pending, version);
+        for (Version other : unread) {
+            pending.end(version, own.plus(before));
+            pending.put(Links.withoutAcceptance(pending.get(version.id()), other));
+            Doubts.note(pending, version.id(), List.of(Finding.uncompared(other)));
+        }
+        return unread.isEmpty();
+    }
+
+    /** The version itself if it could not be read, or else those that could not and may displace its rows. */
+    private List<Version> unread(Pending pending, Version version) {
+        if (rows.isDamaged(version)) {
+            return List.of(version);
+        }
+        return rows.unreadable(version).stream()
+                .flatMap(then -> pending.find(then.id()).stream())
+                .filter(other -> pending.counts(other) && rows.isDamaged(other))
+                .filter(other -> (displacesByRow(version, other) && winsRow(other, version))
+                        || (rules.isLater(other, version)
+                                && neighbours(pending, version).contains(other)))
+                .toList();
     }
 
     /** What a version displaces. */

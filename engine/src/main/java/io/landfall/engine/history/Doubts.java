@@ -66,6 +66,12 @@ final class Doubts {
                             || !finding.other().sender().equals(trial.get(id).sender()));
         }
 
+        boolean repeatsOtherDate(Rules rules) {
+            return findings.stream()
+                    .anyMatch(finding ->
+                            finding.topic() == Topic.REPEATS && rules.areOfTwoDates(trial.get(id), finding.other()));
+        }
+
         Topic topic() {
             return findings.get(0).topic();
         }
@@ -148,12 +154,15 @@ final class Doubts {
                 + Sha256.hex(Json.bytes(List.of(open.others(), shown))).substring(0, SCOPE_DIGITS);
     }
 
-    private static Answer advice(Case open) {
+    private Answer advice(Case open) {
         List<Answer> advised = open.findings().stream()
                 .filter(finding -> open.answers().contains(finding.recommended()))
                 .map(Finding::recommended)
                 .distinct()
                 .toList();
+        if (advised.size() > 1 && open.repeatsOtherDate(rules)) {
+            return Answer.REFUSE;
+        }
         return advised.size() == 1
                 ? advised.get(0)
                 : open.findings().stream()
@@ -265,6 +274,7 @@ final class Doubts {
         Predicate<Version> wanted = other -> !other.id().equals(id)
                 && !fork.ended(other.id()).isEmpty()
                 && rules.shareKeys(version, other)
+                && !rules.areOfTwoDates(version, other)
                 && Links.between(version, other).isEmpty();
         for (VersionRows.Shared shared : rows.find(
                 version, rules.updates(), other -> fork.accepted(other).filter(wanted), Integer.MAX_VALUE)) {

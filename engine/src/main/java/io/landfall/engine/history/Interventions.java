@@ -9,6 +9,7 @@ import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -162,31 +163,54 @@ final class Interventions {
                 && one.sender().equals(other.sender());
     }
 
-    /** What the expired versions displaced stays ended. The time of a waiting version has not begun. */
+    /**
+     * What the expired versions displaced stays ended. If finding that needs rows that stay and are unreadable, expiry stops
+     * short of that version.
+     */
     void expire(Pending pending, Instant before) throws IOException {
-        List<Version> old = pending.all(version -> version.stored().sealedAt().isBefore(before)
-                && !Set.of(Status.WAITING, Status.WITHDRAWN, Status.ERASED).contains(version.status()));
-        old.forEach(version -> pending.put(version.with(version.decision().to(Status.EXPIRED, ""))));
-        for (Version version : old) {
-            if (version.status() == Status.ACCEPTED) {
-                displacement
-                        .caused(pending, version)
-                        .forEach(loss -> pending.lose(loss.loser().id(), loss.rows()));
-                for (Version loser : displacement.uncertainLosers(pending, version)) {
-                    keepEnded(pending, loser);
-                }
+        Optional<Instant> limit = Optional.of(before);
+        while (limit.isPresent()) {
+            Pending fork = pending.fork();
+            limit = tryToExpire(fork, limit.get()).map(stays -> stays.stored().sealedAt());
+            if (limit.isEmpty()) {
+                pending.merge(fork);
             }
         }
     }
 
-    /** Loses the ended rows of a version that nothing displaces any more. */
-    private void keepEnded(Pending pending, Version version) throws IOException {
+    /** Returns the earliest version that can't expire yet. The time of a waiting version has not begun. */
+    private Optional<Version> tryToExpire(Pending pending, Instant before) throws IOException {
+        List<Version> old = pending.all(version -> version.stored().sealedAt().isBefore(before)
+                && !Set.of(Status.WAITING, Status.WITHDRAWN, Status.ERASED).contains(version.status()));
+        old.forEach(version -> pending.put(version.with(version.decision().to(Status.EXPIRED, ""))));
+        List<Version> accepted = old.stream()
+                .filter(version -> version.status() == Status.ACCEPTED)
+                .sorted(Comparator.comparing(version -> version.stored().sealedAt()))
+                .toList();
+        for (Version version : accepted) {
+            displacement
+                    .caused(pending, version)
+                    .forEach(loss -> pending.lose(loss.loser().id(), loss.rows()));
+            for (Version loser : displacement.uncertainLosers(pending, version)) {
+                if (!keepEnded(pending, loser)) {
+                    return Optional.of(version);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Loses the ended rows of a version that nothing displaces any more. Returns whether these are known. */
+    private boolean keepEnded(Pending pending, Version version) throws IOException {
         Pending fork = pending.fork();
-        displacement.recalculate(fork, version);
+        if (!displacement.recalculate(fork, version)) {
+            return false;
+        }
         RowSet ended = pending.ended(version.id());
         if (!fork.ended(version.id()).equals(ended)) {
             pending.lose(version.id(), ended.equals(RowSet.ALL) ? ended : ended.minus(fork.ended(version.id())));
         }
+        return true;
     }
 
     void erase(Pending pending, Version version) throws IOException, ImpossibleStepException {

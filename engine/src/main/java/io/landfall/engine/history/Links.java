@@ -41,6 +41,13 @@ final class Links {
         return from(version, other).anyMatch(link -> link.answer() == Doubt.Answer.STORE && link.rows() >= rows);
     }
 
+    /** Takes back what a person has accepted about another version, so that it is asked again. */
+    static Version withoutAcceptance(Version version, Version other) {
+        List<Decision.Link> links = new ArrayList<>(version.decision().links());
+        links.removeIf(link -> link.line().equals(other.decision().line()) && link.answer() == Doubt.Answer.STORE);
+        return version.with(version.decision().linked(version.decision().line(), links));
+    }
+
     /** Ranks order all versions, so that no three can update each other in a circle. */
     static boolean outranks(Version one, Version other) {
         return Comparator.comparingInt(Links::updateRank)

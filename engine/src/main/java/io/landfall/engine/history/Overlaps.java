@@ -160,7 +160,8 @@ final class Overlaps {
                                         .file()
                                         .equals(damaged.stored().file()))
                                 .stream())
-                .filter(other -> pending.counts(other) && !Links.accepts(version, other, 0))
+                .filter(other -> pending.counts(other) || other.id().equals(version.id()))
+                .filter(other -> !Links.accepts(version, other, 0))
                 .map(Finding::uncompared)
                 .toList();
     }

@@ -70,7 +70,8 @@ final class Repetitions {
             for (Shared shared : rows.find(version, By.VALUES, others, Integer.MAX_VALUE)) {
                 Version other = pending.get(shared.other());
                 boolean isMost = isMost(shared.mine(), version, other);
-                if (isMost || (shared.dated() && !Rules.areOfTwoSenders(version, other))) {
+                if ((isMost || (shared.dated() && !Rules.areOfTwoSenders(version, other)))
+                        && !isOtherPeriod(version, other, shared)) {
                     judge(pending, version, shared, isMost && isNews.test(other))
                             .ifPresent(finding -> found.putIfAbsent(other.id(), finding));
                 }
@@ -79,6 +80,18 @@ final class Repetitions {
         beyondUpdates(pending, version)
                 .forEach(finding -> found.putIfAbsent(finding.other().id(), finding));
         return List.copyOf(found.values());
+    }
+
+    /** Months are often alike, so only a file that is wholly equal is suspect. A time of modification states no period. */
+    private boolean isOtherPeriod(Version version, Version other, Shared shared) {
+        return rules.areOfTwoDates(version, other)
+                && version.facts().date().isPresent()
+                && !areEqual(version, other, shared);
+    }
+
+    private static boolean areEqual(Version version, Version other, Shared shared) {
+        return shared.equal().size()
+                == Math.max(version.stored().rows(), other.stored().rows());
     }
 
     /** Without a key, what an answer "update" did not concern: further rows with other figures, and rows without a pair. */
@@ -162,7 +175,10 @@ final class Repetitions {
                 : Optional.empty();
     }
 
-    private static Answer recommend(Version version, Version other, Shared shared) {
+    private Answer recommend(Version version, Version other, Shared shared) {
+        if (rules.areOfTwoDates(version, other)) {
+            return areEqual(version, other, shared) ? Answer.REFUSE : Answer.ADD;
+        }
         Optional<Span> span = version.facts().span();
         boolean isApart = Rules.areOfTwoSenders(version, other)
                 || span.flatMap(own -> other.facts().span().filter(old -> !old.overlaps(own)))

@@ -25,6 +25,7 @@ public final class Rules {
     private final DatasetContract contract;
     private final List<String> key;
     private final ZoneId zone;
+    private final Optional<String> time;
     private final Comparator<Version> order;
 
     public Rules(DatasetContract contract) {
@@ -33,7 +34,9 @@ public final class Rules {
         this.key = sameKey()
                 .map(PublishRules.SameKey::columns)
                 .orElse(keys.isEmpty() ? List.of() : keys.get(keys.size() - 1));
-        this.zone = TotalRules.of(contract).zone();
+        TotalRules totals = TotalRules.of(contract);
+        this.zone = totals.zone();
+        this.time = totals.time();
         this.order = (hasSeries()
                         ? Comparator.comparing(this::asOf)
                                 .thenComparing(Version::modified)
@@ -158,6 +161,27 @@ public final class Rules {
         return !one.sender().isEmpty()
                 && !other.sender().isEmpty()
                 && !one.sender().equals(other.sender());
+    }
+
+    /** Whether two additions without a key are of different dates that only the files have. Their rows differ even if all cells agree. */
+    boolean areOfTwoDates(Version one, Version other) {
+        if (!is(Kind.ADDITIONS) || !key.isEmpty()) {
+            return false;
+        }
+        SeriesRules series = contract.series().orElseThrow();
+        if (time.isPresent()) {
+            return time.equals(series.dateColumn())
+                    && one.facts()
+                            .span()
+                            .flatMap(span -> other.facts().span().filter(theirs -> !theirs.overlaps(span)))
+                            .isPresent();
+        }
+        // A workbook has the date of its last sheet, and may repeat the sheets before.
+        return series.date() != SeriesRules.DateSource.SHEET
+                && one.facts()
+                        .date()
+                        .flatMap(date -> other.facts().date().filter(theirs -> !theirs.equals(date)))
+                        .isPresent();
     }
 
     VersionRows.By pairs() {

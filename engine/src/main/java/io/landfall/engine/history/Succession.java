@@ -53,6 +53,7 @@ final class Succession {
         Optional<Span> earlier = then.filter(any ->
                 !rules.is(SeriesRules.Kind.SNAPSHOTS) || !rules.day(version).equals(rules.day(before)));
         boolean isApart = Rules.areOfTwoSenders(version, before)
+                || rules.areOfTwoDates(version, before)
                 || now.flatMap(span -> earlier.filter(old -> !old.overlaps(span)))
                         .isPresent();
         long kept = isApart ? 0 : kept(version, before);

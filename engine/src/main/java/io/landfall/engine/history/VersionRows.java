@@ -22,7 +22,7 @@ public interface VersionRows {
         KEY,
         /** All values. Of equal rows that one version has n times and the other m times, the first min(n, m) are pairs. */
         VALUES,
-        /** All values but the figures, if no two rows of either version have the same. Otherwise as {@link #VALUES}. */
+        /** All values but the figures, if the versions may be of one time and no two rows of either have the same. Otherwise as {@link #VALUES}. */
         LABELS
     }
 

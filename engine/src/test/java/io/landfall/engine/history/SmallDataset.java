@@ -3,6 +3,7 @@ package io.landfall.engine.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Doubt;
@@ -48,6 +49,9 @@ final class SmallDataset {
     private final Path root;
     private final StoredTables tables;
     private final Rules rules;
+    /** The lines of a test have the cell that landing would take from the date of the file. */
+    private final DatasetContract written;
+
     private final String header;
     private final Map<String, Path> parts = new HashMap<>();
     private final Map<FileRef, List<String>> lines = new HashMap<>();
@@ -73,7 +77,12 @@ final class SmallDataset {
                         Stream.of(properties)
                                 .map(each -> "{property: landfall." + each.replaceFirst(":", ", value:") + "}")
                                 .collect(Collectors.joining(", ")));
-        this.rules = new Rules(ContractReader.read("sales.odcs.yaml", yaml.getBytes(StandardCharsets.UTF_8)));
+        this.rules = new Rules(contract(yaml));
+        this.written = contract(yaml.replace(", dateColumn: day", ""));
+    }
+
+    private static DatasetContract contract(String yaml) throws IOException {
+        return ContractReader.read("sales.odcs.yaml", yaml.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String type(String column) {
@@ -103,7 +112,7 @@ final class SmallDataset {
     private Version store(String name, String sender, List<String> rows) throws IOException {
         clock = clock.plusSeconds(60);
         FileRef file = new FileRef("sales", FileRef.idOf("sales", name), lines.size() + 1, name);
-        LedgerEntry entry = tables.store(rules.contract(), file, header + "\n" + String.join("\n", rows))
+        LedgerEntry entry = tables.store(written, file, header + "\n" + String.join("\n", rows))
                 .version(1, clock)
                 .time(LedgerEntry.SEALED, clock)
                 .build();
@@ -122,11 +131,16 @@ final class SmallDataset {
     }
 
     void damage(String id) throws IOException {
-        Files.writeString(Objects.requireNonNull(parts.get(id)), "damaged");
+        Files.writeString(part(id), "damaged");
     }
 
     void loseBlock(String id) {
-        blocks.lose(Objects.requireNonNull(parts.get(id)).getFileName().toString());
+        blocks.lose(part(id).getFileName().toString());
+    }
+
+    private Path part(String id) {
+        return Objects.requireNonNull(
+                parts.get(state.version(id).orElseThrow().stored().file().key()));
     }
 
     Change withdraw(String name) throws Exception {

@@ -3,14 +3,19 @@ package io.landfall.engine.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.contract.internal.history.Doubt.Answer;
+import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.FileStatus;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.apache.hadoop.hdfs.BlockMissingException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The stored rows of a file are damaged, or their block is lost. */
@@ -83,6 +88,85 @@ class UnreadableRowsTest {
         data.put("c.csv", "2,7");
         assertThat(data.state.doubted()).isEmpty();
         assertThat(data.counting()).containsExactly("2,7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anotherContractDoublesNothingWhileABlockIsAway(boolean ofWinner) throws Exception {
+        data.loseBlock(ofWinner ? update : first);
+        data.commit(new Step.Recompare(Map.of()));
+        assertThat(data.counting()).containsExactly("1,1", "2,5", "3,3");
+
+        data.answer(first, Answer.STORE);
+        assertThat(data.counting()).containsExactly("1,1", "2,5", "3,3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, answer", "true, confirm", "true, review", "false, answer", "false, confirm", "false, review"})
+    void aWithdrawalIsCompletedWhenTheBlockIsBack(boolean ofWinner, String way) throws Exception {
+        data.put("c.csv", "1,7", "2,7");
+        data.loseBlock(ofWinner ? update : first);
+        data.withdraw("c.csv");
+        data.commit(new Step.Review(first, Map.of()));
+        assertThat(data.counting()).doesNotContain("2,2");
+        assertThat(data.status(first)).isEqualTo(FileStatus.AMBER);
+
+        data.blocks.bringBack();
+        for (String id : List.of(first, update)) {
+            if (data.status(id) == FileStatus.AMBER) {
+                data.commit(
+                        switch (way) {
+                            case "answer" ->
+                                new Step.Reply(id, data.doubt(id).question().id(), Answer.STORE);
+                            case "confirm" -> new Step.Confirm(id);
+                            default -> new Step.Review(id, Map.of());
+                        });
+            }
+        }
+        assertThat(data.counting()).containsExactly("1,1", "2,5", "3,3");
+        assertThat(data.state.doubted())
+                .map(version -> data.doubt(version.id()).topic())
+                .doesNotContain(Topic.UNCOMPARED);
+    }
+
+    @Test
+    void aFileThatWasAcceptedUncomparedIsAmberAgainAfterAFurtherWithdrawal() throws Exception {
+        data.put("c.csv", "1,7");
+        data.loseBlock(update);
+        data.commit(new Step.Recompare(Map.of()));
+        data.answer(first, Answer.STORE);
+        data.withdraw("c.csv");
+
+        assertThat(data.status(first)).isEqualTo(FileStatus.AMBER);
+    }
+
+    @Test
+    void aFileThatWasRestoredDuringAnOutageEndsItsRowsAfterwards() throws Exception {
+        data.withdraw("b.csv");
+        data.loseBlock(first);
+        data.commit(new Step.Restore(update));
+        data.blocks.bringBack();
+        data.commit(new Step.Confirm(update));
+
+        assertThat(data.counting()).containsExactly("1,1", "2,5", "3,3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anExpiryWaitsForUnreadableRowsThatStay(boolean losesBlock) throws Exception {
+        data.put("c.csv", "1,7", "4,4");
+        data.reprocess(first, "");
+        Step expiry = new Step.Expire(data.clock);
+        data.reprocess(update, "");
+        spoil(first, losesBlock);
+        data.commit(expiry);
+        assertThat(data.counting()).containsExactly("1,7", "2,5", "3,3", "4,4");
+
+        data.blocks.bringBack();
+        data.reprocess(first, "");
+        data.commit(expiry);
+        data.withdraw("b.csv");
+        assertThat(data.counting()).containsExactly("2,2");
     }
 
     @Test

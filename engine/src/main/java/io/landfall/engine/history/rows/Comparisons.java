@@ -115,7 +115,9 @@ final class Comparisons {
         List<Shared> all = new ArrayList<>(of(version, others, By.VALUES));
         boolean identify = join.repeated(labels(version), true).rows().isEmpty();
         for (int i = 0; identify && i < others.size(); i++) {
-            if (join.repeated(labels(others.get(i)), true).rows().isEmpty()) {
+            if ((shape.labelsIdentify()
+                            || shareTime(version.facts(), others.get(i).facts()))
+                    && join.repeated(labels(others.get(i)), true).rows().isEmpty()) {
                 Paired paired = join.pair(labels(version), labels(others.get(i)), true);
                 RowSet mine = paired.mine().rows();
                 all.set(
@@ -130,6 +132,12 @@ final class Comparisons {
             }
         }
         return all;
+    }
+
+    private static boolean shareTime(Version.Facts one, Version.Facts other) {
+        return one.span()
+                .flatMap(span -> other.span().map(span::overlaps))
+                .orElse(one.date().isPresent() && one.date().equals(other.date()));
     }
 
     private Side labels(Version version) {

@@ -87,10 +87,18 @@ final class ExpireFiles {
         } catch (ImpossibleStepException e) {
             throw new IllegalStateException("the rows of " + dataset + " can't expire", e);
         }
-        if (before.isAfter(hdfs.ledger().keptSince(dataset))) {
-            hdfs.write(Layout.keptRows(dataset), Json.bytes(new KeptRows(before)));
+        // Expiry stops short of a version that it could not compare.
+        Instant kept = Commits.of(hdfs)
+                .read(
+                        dataset,
+                        state -> state.versions().stream()
+                                .filter(version -> version.status() == Decision.Status.ACCEPTED)
+                                .map(version -> version.stored().sealedAt())
+                                .reduce(before, (one, other) -> other.isBefore(one) ? other : one));
+        if (kept.isAfter(hdfs.ledger().keptSince(dataset))) {
+            hdfs.write(Layout.keptRows(dataset), Json.bytes(new KeptRows(kept)));
         }
-        new ComparisonLog(hdfs).expire(dataset, before);
+        new ComparisonLog(hdfs).expire(dataset, kept);
     }
 
     /** Leaves the parts of the needed units: an answer or an undo can make their rows count. */
