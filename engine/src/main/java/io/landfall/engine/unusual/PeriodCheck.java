@@ -117,7 +117,7 @@ final class PeriodCheck {
                 && isComplete
                 && min - own.days() >= MIN_DAYS
                 && (double) own.days() < SHORT_FACTOR * (double) min;
-        boolean isLong = own.days() - max >= (isSteady ? MIN_DAYS : MAX_DAYS_AHEAD)
+        boolean isLong = own.days() - max >= (isSteady ? 2 * MIN_DAYS : MAX_DAYS_AHEAD)
                 && (double) own.days() > LONG_FACTOR * (double) max;
         if (!isShort && !isLong) {
             return Optional.empty();

@@ -93,8 +93,14 @@ final class SequenceCheck {
     private boolean fillsAGap(List<Profile> before, List<Profile> after, double pace) {
         return !after.isEmpty()
                 && Stream.concat(before.stream().limit(1), after.stream().limit(1))
-                        .mapToDouble(other -> (double) distance(other) / pace)
-                        .allMatch(steps -> steps >= 0.5 && steps <= 2.5);
+                        .allMatch(other -> (double) distance(other) <= 2.5 * pace && !sharesDaysWith(other, pace));
+    }
+
+    /** A few rows may reach into the period of the next file. */
+    private boolean sharesDaysWith(Profile other, double pace) {
+        return (double) distance(other) < 0.5 * pace
+                && other.of(column).firstDay() <= last(file)
+                && file.of(column).firstDay() <= last(other);
     }
 
     /** A text that is the same in all rows and in many files, such as a station, names a series. */

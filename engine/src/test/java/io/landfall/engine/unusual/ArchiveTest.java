@@ -66,6 +66,30 @@ class ArchiveTest {
     }
 
     @Test
+    void namesThatSortOutOfTheOrderOfDatesAreUsual() {
+        LocalDate first = LocalDate.of(2024, 1, 1);
+        send(
+                Arrival.TOGETHER,
+                IntStream.range(1, 39)
+                        .mapToObj(round -> new Sent(
+                                "round" + round + ".csv",
+                                List.of(first.plusDays(round == 3 ? 17 : 7L * round) + ",100,")))
+                        .toList());
+
+        assertThat(doubted()).isEmpty();
+    }
+
+    @Test
+    void aShortFileMayCoverAWeekMore() {
+        send(Arrival.TOGETHER, months(month -> {
+            YearMonth own = FIRST.plusMonths(month);
+            return named(month, List.of(own.atDay(1) + ",100,", own.atDay(month == 20 ? 11 : 3) + ",100,"));
+        }));
+
+        assertThat(doubted()).isEmpty();
+    }
+
+    @Test
     void olderFilesThatComeLateAreUsual() {
         IntStream.of(19, 20, 21, 13, 2, 12).forEach(month -> sendAlone(named(month, rows(month, 56, 100))));
 
