@@ -65,6 +65,11 @@ public final class LostFile {
         return failure("landing", e);
     }
 
+    /** Whether HDFS answers, but no DataNode has a block of the file. */
+    public static boolean isOfMissingBlock(IOException e) {
+        return e instanceof BlockMissingException;
+    }
+
     /** Reads a small JSON file of ours; one that is damaged counts as missing. */
     public static <T> Optional<T> read(Hdfs hdfs, String path, Class<T> type) throws IOException {
         return hdfs.read(path).flatMap(unlessDamaged(json -> Json.read(json, type)));

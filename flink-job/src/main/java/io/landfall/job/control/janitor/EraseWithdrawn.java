@@ -15,6 +15,7 @@ import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.history.Step;
 import io.landfall.engine.storage.EraseRows;
 import io.landfall.job.control.files.Withdrawal;
+import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.commit.Commits;
 import io.landfall.job.landing.history.FileHistory;
 import io.landfall.job.landing.unit.EraseCopies;
@@ -24,7 +25,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apache.hadoop.hdfs.BlockMissingException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,7 +65,10 @@ final class EraseWithdrawn {
                 if (withdrawal.at().isBefore(before)) {
                     try {
                         erase(withdrawal, recent, now, sweep);
-                    } catch (BlockMissingException e) {
+                    } catch (IOException e) {
+                        if (!LostFile.isOfMissingBlock(e)) {
+                            throw e;
+                        }
                         // The block has other files too, and may return. The rest of the sweep goes on.
                         LOG.warn(
                                 "the next sweep tries again to erase {}: {}",
