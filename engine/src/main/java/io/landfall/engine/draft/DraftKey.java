@@ -59,18 +59,16 @@ final class DraftKey {
         Optional<String> time =
                 contract.overview().time().filter(column -> files.stream().allMatch(file -> file.has(column)));
         Map<String, String> dates = new HashMap<>();
-        long same = 0;
-        long other = 0;
         for (SeenFile file : files) {
             List<String> values = file.texts(name);
             List<String> times = file.texts(time.orElse(name));
             for (int row = 0; row < values.size(); row++) {
                 String before = dates.put(values.get(row), times.get(row));
-                boolean isSame = time.isPresent() && times.get(row).equals(before);
-                same += isSame ? 1 : 0;
-                other += before != null && !isSame ? 1 : 0;
+                if (before != null && (time.isEmpty() || !before.equals(times.get(row)))) {
+                    return false;
+                }
             }
         }
-        return dates.size() >= MIN_VALUES && 20 * other <= same;
+        return dates.size() >= MIN_VALUES;
     }
 }

@@ -12,6 +12,7 @@ import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -98,6 +99,17 @@ class FolderDraftTest {
 
         assertThat(contract.columns()).extracting(Column::source).containsExactly("Day", "Supplier name", "Amount");
         assertThat(contract.reading().aliasesOf(contract.columns().get(1))).containsExactly("Suplier name");
+    }
+
+    @Test
+    void proposesNoKeyIfANumberComesAgainOnAnotherDay() throws IOException {
+        IntFunction<String> row = day -> "INV-" + day % 60 + "," + LocalDate.of(2025, 1, 1).plusDays(day) + ",5";
+        SourceFile[] exports = IntStream.rangeClosed(0, 21)
+                .mapToObj(day -> file("export-" + (100 + day) + ".csv", "Invoice,Day,Amount", day, day + 39, row))
+                .toArray(SourceFile[]::new);
+
+        assertThat(contract(exports).fileRules().keys()).isEmpty();
+        assertThat(contract(Arrays.copyOf(exports, 20)).fileRules().keys()).hasSize(1);
     }
 
     @Test
