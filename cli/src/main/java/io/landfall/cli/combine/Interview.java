@@ -74,6 +74,15 @@ final class Interview implements Questions {
     }
 
     @Override
+    public int chooseForAll(Message question, List<Message> answers, int preselected) {
+        int chosen = choose(question, answers, preselected);
+        if (!isAnswered) {
+            decisions.add(new Decision(question.english(), Optional.empty()));
+        }
+        return chosen;
+    }
+
+    @Override
     public boolean isAnswered() {
         return isAnswered;
     }

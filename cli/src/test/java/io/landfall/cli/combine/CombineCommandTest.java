@@ -257,6 +257,14 @@ class CombineCommandTest {
     }
 
     @Test
+    void aQuestionOfTheDraftThatNoOneAnswersIsOpen() throws IOException {
+        file("2026-03.csv", "Day,Shop,Item,Amount\n2026-03-14,Mill,Oats,5\n");
+        file("2026-04.csv", "Day,Shop,Item,Amount net,Amount gross\n2026-04-14,Mill,Oats,6,7\n");
+
+        assertThat(texts(combine(3).path("questions"))).singleElement().asString().contains("'Amount'");
+    }
+
+    @Test
     void aPersonAnswersByNumberAndIsAskedAgainAfterATypingError() throws IOException {
         file("march.csv", MARCH);
         file("revised.csv", REVISED);

@@ -6,6 +6,10 @@ import io.landfall.engine.layout.header.HeaderHistory;
 import io.landfall.engine.layout.header.HeaderHistory.Match;
 import io.landfall.engine.layout.header.HeaderHistory.Spelling;
 import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.layout.row.CellKind;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,6 +24,7 @@ import java.util.stream.Stream;
 /** Decides which fields of several files are one column, and which of its headers the column gets. */
 final class DraftHeaders {
     private static final int MAX_ALIASES = 50;
+    private static final int MAX_NAMED = 20;
     private static final int VALUES_OF_TABLE = 20;
 
     private final Map<ColumnProfile, String> keys = new HashMap<>();
@@ -42,11 +47,20 @@ final class DraftHeaders {
                 && keys.values().stream().distinct().count() * tables.size() > keys.size()
                 && tables.stream()
                         .allMatch(table -> table.found().dialect().header().present())) {
-            HeaderHistory history = HeaderHistory.of(files.stream()
+            List<HeaderHistory.File> heads = files.stream()
                     .flatMap(file -> file.tables().stream()
                             .map(table -> new HeaderHistory.File(file.name(), file.dateOfPath(), fields(table))))
-                    .toList());
-            history.matches().forEach(match -> join(match, questions));
+                    .toList();
+            Map<Boolean, List<Match>> doubtful = new TreeMap<>();
+            for (Match match : HeaderHistory.of(heads).matches()) {
+                if (match.isEvident() || !match.rivals().isEmpty()) {
+                    join(match, questions);
+                } else {
+                    doubtful.computeIfAbsent(mayBeTwoMeasures(match, heads), any -> new ArrayList<>())
+                            .add(match);
+                }
+            }
+            doubtful.forEach((apart, matches) -> joinIfConfirmed(matches, apart, questions));
         }
         tables.forEach(table -> table.columns()
                 .forEach(column -> headers.computeIfAbsent(keyOf(column), any -> new LinkedHashMap<>())
@@ -89,6 +103,31 @@ final class DraftHeaders {
                 .toList();
     }
 
+    /** Revenue and cost look alike, too. Numbers are likely renamed only if all files with one header precede those with the other. */
+    private static boolean mayBeTwoMeasures(Match match, List<HeaderHistory.File> heads) {
+        List<Integer> earlier = match.earlier().files();
+        Optional<LocalDate> last = heads.get(earlier.get(earlier.size() - 1)).date();
+        Optional<LocalDate> next = heads.get(match.later().files().get(0)).date();
+        return heads.get(earlier.get(0)).fields().get(match.earlier().field()).kind() == CellKind.NUMBER
+                && (last.isEmpty() || next.isEmpty() || !next.get().isAfter(last.get()));
+    }
+
+    private void joinIfConfirmed(List<Match> matches, boolean areLikelyApart, Questions questions) {
+        List<Message> pairs = matches.stream()
+                .limit(MAX_NAMED)
+                .map(match -> Message.of("draft.renamed.pair")
+                        .with("earlier", Decisions.shown(match.earlier().header()))
+                        .with("later", Decisions.shown(match.later().header())))
+                .toList();
+        int chosen = questions.chooseForAll(
+                Message.of("draft.renamed").with("count", matches.size()).with("pairs", pairs),
+                List.of(Message.of("draft.renamed.yes"), Message.of("draft.renamed.no")),
+                areLikelyApart ? 1 : 0);
+        if (chosen == 0) {
+            matches.forEach(match -> join(match, questions));
+        }
+    }
+
     /** Among several new headers that are as similar, a person chooses. */
     private void join(Match match, Questions questions) {
         List<Spelling> candidates = Stream.concat(Stream.of(match.later()), match.rivals().stream())
@@ -96,7 +135,7 @@ final class DraftHeaders {
                 .toList();
         int chosen = candidates.size() < 2
                 ? 0
-                : questions.choose(
+                : questions.chooseForAll(
                         Message.of("draft.continued")
                                 .with("column", Decisions.shown(match.earlier().header())),
                         Stream.concat(

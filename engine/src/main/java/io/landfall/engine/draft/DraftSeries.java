@@ -11,6 +11,7 @@ import io.landfall.contract.internal.series.SeriesRules.Kind;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.draft.SeenFile.Span;
 import io.landfall.engine.value.Vocabulary;
+import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -48,6 +49,9 @@ final class DraftSeries {
     private final List<List<SeenFile>> ofSenders;
     private Kind kind = Kind.ADDITIONS;
     private Optional<DateSource> date = Optional.empty();
+
+    /** Whether only a word says that the numbers are levels. "Stock issues" has such a word, too. */
+    private boolean restsOnWord;
 
     /** A file and the next one. */
     private record Pair(SeenFile earlier, SeenFile later) {
@@ -241,8 +245,10 @@ final class DraftSeries {
             return false;
         }
         List<SeenRows> rows = pair.rows().stream().map(SeenRows::undated).toList();
-        return rows.stream().allMatch(SeenRows::isList)
+        boolean agree = rows.stream().allMatch(SeenRows::isList)
                 && rows.get(0).agreement(rows.get(1)) >= MIN_AGREEMENT_OF_SNAPSHOTS;
+        restsOnWord |= agree && !OverviewColumns.numbers(contract.columns()).isEmpty();
+        return agree;
     }
 
     /** Whether a key would decide anything that the kind does not. */
@@ -252,6 +258,11 @@ final class DraftSeries {
 
     /** None if the files show nothing but additions. */
     List<Edit> edits(Questions questions) {
+        List<Message> answers = List.of(Message.of("draft.levels.yes"), Message.of("draft.levels.no"));
+        if (kind == Kind.SNAPSHOTS && restsOnWord && questions.chooseForAll(Message.of("draft.levels"), answers, 0) == 1) {
+            kind = Kind.ADDITIONS;
+            date = date.filter(place -> place != DateSource.ROWS);
+        }
         if (date.isEmpty()) {
             return List.of();
         }

@@ -14,6 +14,11 @@ public interface Questions {
      */
     int choose(Message question, List<Message> answers, int preselected);
 
+    /** The same for a question that can't stay open in a contract, so that no file asks it again. */
+    default int chooseForAll(Message question, List<Message> answers, int preselected) {
+        return choose(question, answers, preselected);
+    }
+
     /** Whether a person gave the last answer. If not, the question stays open in the contract. */
     default boolean isAnswered() {
         return true;

@@ -74,7 +74,7 @@ final class TableDraft {
                 .map(lead.found().names()::get)
                 .toList();
         boolean unpivots = periods.size() >= MIN_PERIODS
-                && questions.choose(
+                && questions.chooseForAll(
                                 Message.of("sheet.cross").with("names", Phrases.first(periods, MIN_PERIODS)),
                                 List.of(Message.of("sheet.cross.keep"), Message.of("sheet.cross.rows")),
                                 0)

@@ -13,6 +13,9 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -110,6 +113,30 @@ class FolderDraftTest {
 
         assertThat(contract(exports).fileRules().keys()).isEmpty();
         assertThat(contract(Arrays.copyOf(exports, 20)).fileRules().keys()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Cost, 2024-03, 5", "Revenue tax, 2024-03, 5", "Takings, 2024-04, 4"})
+    void asksBeforeItJoinsNumbersUnderOtherWords(String header, String month, int columns) throws IOException {
+        DatasetContract contract = contract(
+                file("a 2024-03.csv", "Day,Branch,Item,Revenue", 1, 9, row -> "2024-03-1" + row + ",N,Oats," + (50 + row)),
+                file("b " + month + ".csv", "Day,Branch,Item," + header, 1, 9, row -> month + "-1" + row + ",N,Oats," + (40 + row)));
+
+        assertThat(questions.asked()).hasSize(1);
+        assertThat(contract.columns()).hasSize(columns);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, SNAPSHOTS", "1, ADDITIONS"})
+    void asksWhetherNumbersAreLevelsIfOnlyAWordSaysSo(int answer, SeriesRules.Kind kind) throws IOException {
+        List<SourceFile> days = Stream.of("2026-03-16", "2026-03-17", "2026-03-18")
+                .map(day -> file(day + ".csv", "Day,Item,Quantity", 1, 6, row -> day + ",Item " + row + "," + 10 * row))
+                .toList();
+
+        FolderDraft folder = FolderDraft.of("Stock issues", days, new ChosenAnswers(List.of(answer), Map.of()));
+
+        assertThat(folder.proposals().get(0).draft().contract().series().orElseThrow().kind())
+                .isEqualTo(kind);
     }
 
     @Test

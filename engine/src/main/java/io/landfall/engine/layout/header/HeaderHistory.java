@@ -83,9 +83,10 @@ public final class HeaderHistory {
     /**
      * A likely rename.
      *
+     * @param isEvident whether the two have the same words, or abbreviations of them
      * @param rivals headers beside the later one whose names are as similar, so that a person should choose
      */
-    public record Match(Spelling earlier, Spelling later, Reason reason, List<Spelling> rivals) {}
+    public record Match(Spelling earlier, Spelling later, Reason reason, boolean isEvident, List<Spelling> rivals) {}
 
     /** A spelling while it is compared. */
     private static final class Track {
@@ -314,7 +315,7 @@ public final class HeaderHistory {
     }
 
     private void join(Pair pair, Reason reason, List<Spelling> rivals) {
-        matches.add(new Match(pair.earlier.spelling(), pair.later.spelling(), reason, rivals));
+        matches.add(new Match(pair.earlier.spelling(), pair.later.spelling(), reason, pair.names >= SimilarHeader.ABBREVIATED, rivals));
         Group kept = pair.earlier.group;
         Group gone = pair.later.group;
         kept.files.or(gone.files);

@@ -15,7 +15,8 @@ final class SimilarHeader {
     /** The same words, but for their order, endings and typing errors. */
     static final int SAME_WORDS = 3;
 
-    private static final int ABBREVIATED = 2;
+    static final int ABBREVIATED = 2;
+
     private static final int MORE_WORDS = 1;
 
     private static final Pattern WORD =
