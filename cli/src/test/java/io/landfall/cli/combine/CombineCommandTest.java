@@ -317,6 +317,14 @@ class CombineCommandTest {
     }
 
     @Test
+    void anUnfinishedDownloadIsMissing() throws IOException {
+        file("march.csv", MARCH);
+        file("april.csv.crdownload", APRIL);
+
+        assertThat(texts(combine(3, "--yes").path("refused"))).singleElement().asString().contains("unfinished");
+    }
+
+    @Test
     void eachKindOfTableGetsAFileAndADescriptionIsNamed() throws IOException {
         file("sales-03.csv", MARCH);
         file("sales-04.csv", APRIL);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** A folder in which nothing changes any more. It is scanned as the inbox is, except that every wait ends at once. */
 public final class FolderAtRest {
@@ -24,6 +25,8 @@ public final class FolderAtRest {
 
     /** Between two scans; longer than any wait for a companion. */
     private static final Duration PAUSE = Duration.ofDays(400);
+
+    private static final Pattern DOWNLOAD = Pattern.compile("(?is)[^.~].*\\.(crdownload|download|part|partial|filepart)");
 
     private final Path folder;
     private final Map<String, Inbox.Entry> files = new TreeMap<>();
@@ -54,6 +57,13 @@ public final class FolderAtRest {
             }
 
             @Override
+            public void ignored(String name) {
+                if (DOWNLOAD.matcher(name).matches()) {
+                    unreadable.put(below + name, Message.of("file.unfinished"));
+                }
+            }
+
+            @Override
             public void other(String name) {
                 unreadable.put(below + name, Message.of("file.not-regular"));
             }
@@ -80,7 +90,7 @@ public final class FolderAtRest {
         return FileNameCodec.path(folder, name);
     }
 
-    /** Links, and what can't be listed. */
+    /** Links, unfinished downloads, and what can't be listed. */
     public Map<String, Message> unreadable() {
         return Collections.unmodifiableMap(unreadable);
     }

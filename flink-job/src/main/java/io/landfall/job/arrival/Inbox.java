@@ -57,5 +57,8 @@ interface Inbox {
 
         /** A link or a device, which is never read. */
         default void other(String name) {}
+
+        /** A hidden or temporary entry. */
+        default void ignored(String name) {}
     }
 }

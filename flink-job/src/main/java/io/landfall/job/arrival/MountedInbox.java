@@ -57,7 +57,9 @@ final class MountedInbox implements Inbox {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(path(folder))) {
             for (Path entry : entries) {
                 String name = FileNameCodec.text(entry);
-                if (!InboxNames.isIgnored(name) && visitor.wants(name)) {
+                if (InboxNames.isIgnored(name)) {
+                    visitor.ignored(name);
+                } else if (visitor.wants(name)) {
                     show(entry, name, visitor);
                 }
             }
