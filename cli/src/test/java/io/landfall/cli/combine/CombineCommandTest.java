@@ -261,7 +261,10 @@ class CombineCommandTest {
         file("2026-03.csv", "Day,Shop,Item,Amount\n2026-03-14,Mill,Oats,5\n");
         file("2026-04.csv", "Day,Shop,Item,Amount net,Amount gross\n2026-04-14,Mill,Oats,6,7\n");
 
-        assertThat(texts(combine(3).path("questions"))).singleElement().asString().contains("'Amount'");
+        assertThat(texts(combine(3).path("questions")))
+                .singleElement()
+                .asString()
+                .contains("'Amount'");
     }
 
     @Test
@@ -321,7 +324,10 @@ class CombineCommandTest {
         file("march.csv", MARCH);
         file("april.csv.crdownload", APRIL);
 
-        assertThat(texts(combine(3, "--yes").path("refused"))).singleElement().asString().contains("unfinished");
+        assertThat(texts(combine(3, "--yes").path("refused")))
+                .singleElement()
+                .asString()
+                .contains("unfinished");
     }
 
     @Test

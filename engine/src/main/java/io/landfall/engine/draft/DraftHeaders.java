@@ -5,11 +5,9 @@ import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.HeaderHistory;
 import io.landfall.engine.layout.header.HeaderHistory.Match;
 import io.landfall.engine.layout.header.HeaderHistory.Spelling;
-import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.row.HeaderKey;
 import java.time.LocalDate;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -18,7 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Decides which fields of several files are one column, and which of its headers the column gets. */

@@ -8,10 +8,10 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.preset.SeriesDefaults;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.internal.series.SeriesRules.Kind;
+import io.landfall.contract.message.Message;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.draft.SeenFile.Span;
 import io.landfall.engine.value.Vocabulary;
-import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -259,7 +259,9 @@ final class DraftSeries {
     /** None if the files show nothing but additions. */
     List<Edit> edits(Questions questions) {
         List<Message> answers = List.of(Message.of("draft.levels.yes"), Message.of("draft.levels.no"));
-        if (kind == Kind.SNAPSHOTS && restsOnWord && questions.chooseForAll(Message.of("draft.levels"), answers, 0) == 1) {
+        if (kind == Kind.SNAPSHOTS
+                && restsOnWord
+                && questions.chooseForAll(Message.of("draft.levels"), answers, 0) == 1) {
             kind = Kind.ADDITIONS;
             date = date.filter(place -> place != DateSource.ROWS);
         }

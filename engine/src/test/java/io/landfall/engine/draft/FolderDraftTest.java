@@ -13,15 +13,15 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FolderDraftTest {
     private final ChosenAnswers questions = new ChosenAnswers(List.of(), Map.of());
@@ -106,7 +106,8 @@ class FolderDraftTest {
 
     @Test
     void proposesNoKeyIfANumberComesAgainOnAnotherDay() throws IOException {
-        IntFunction<String> row = day -> "INV-" + day % 60 + "," + LocalDate.of(2025, 1, 1).plusDays(day) + ",5";
+        IntFunction<String> row =
+                day -> "INV-" + day % 60 + "," + LocalDate.of(2025, 1, 1).plusDays(day) + ",5";
         SourceFile[] exports = IntStream.rangeClosed(0, 21)
                 .mapToObj(day -> file("export-" + (100 + day) + ".csv", "Invoice,Day,Amount", day, day + 39, row))
                 .toArray(SourceFile[]::new);
@@ -119,8 +120,18 @@ class FolderDraftTest {
     @CsvSource({"Cost, 2024-03, 5", "Revenue tax, 2024-03, 5", "Takings, 2024-04, 4"})
     void asksBeforeItJoinsNumbersUnderOtherWords(String header, String month, int columns) throws IOException {
         DatasetContract contract = contract(
-                file("a 2024-03.csv", "Day,Branch,Item,Revenue", 1, 9, row -> "2024-03-1" + row + ",N,Oats," + (50 + row)),
-                file("b " + month + ".csv", "Day,Branch,Item," + header, 1, 9, row -> month + "-1" + row + ",N,Oats," + (40 + row)));
+                file(
+                        "a 2024-03.csv",
+                        "Day,Branch,Item,Revenue",
+                        1,
+                        9,
+                        row -> "2024-03-1" + row + ",N,Oats," + (500 + row)),
+                file(
+                        "b " + month + ".csv",
+                        "Day,Branch,Item," + header,
+                        1,
+                        9,
+                        row -> month + "-1" + row + ",N,Oats," + (400 + row)));
 
         assertThat(questions.asked()).hasSize(1);
         assertThat(contract.columns()).hasSize(columns);
@@ -135,7 +146,13 @@ class FolderDraftTest {
 
         FolderDraft folder = FolderDraft.of("Stock issues", days, new ChosenAnswers(List.of(answer), Map.of()));
 
-        assertThat(folder.proposals().get(0).draft().contract().series().orElseThrow().kind())
+        assertThat(folder.proposals()
+                        .get(0)
+                        .draft()
+                        .contract()
+                        .series()
+                        .orElseThrow()
+                        .kind())
                 .isEqualTo(kind);
     }
 

@@ -26,7 +26,8 @@ public final class FolderAtRest {
     /** Between two scans; longer than any wait for a companion. */
     private static final Duration PAUSE = Duration.ofDays(400);
 
-    private static final Pattern DOWNLOAD = Pattern.compile("(?is)[^.~].*\\.(crdownload|download|part|partial|filepart)");
+    private static final Pattern DOWNLOAD =
+            Pattern.compile("(?is)[^.~].*\\.(crdownload|download|part|partial|filepart)");
 
     private final Path folder;
     private final Map<String, Inbox.Entry> files = new TreeMap<>();

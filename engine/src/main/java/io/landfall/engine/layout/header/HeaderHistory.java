@@ -315,7 +315,12 @@ public final class HeaderHistory {
     }
 
     private void join(Pair pair, Reason reason, List<Spelling> rivals) {
-        matches.add(new Match(pair.earlier.spelling(), pair.later.spelling(), reason, pair.names >= SimilarHeader.ABBREVIATED, rivals));
+        matches.add(new Match(
+                pair.earlier.spelling(),
+                pair.later.spelling(),
+                reason,
+                pair.names >= SimilarHeader.ABBREVIATED,
+                rivals));
         Group kept = pair.earlier.group;
         Group gone = pair.later.group;
         kept.files.or(gone.files);
