@@ -57,7 +57,7 @@ class ContractsPageTest {
         }
 
         assertThat(properties)
-                .hasSize(54)
+                .hasSize(55)
                 .allSatisfy(property -> assertThat(page).contains("`" + property + "`"));
     }
 
