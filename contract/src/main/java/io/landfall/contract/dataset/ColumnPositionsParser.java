@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Parses {@code landfall.position}: columns that are found by field number, not by name. */
 final class ColumnPositionsParser {
@@ -29,8 +30,8 @@ final class ColumnPositionsParser {
         return positions.get(column);
     }
 
-    /** Parses the positions of all columns. Without a header, columns without a position are numbered in order. */
-    void read(JsonPointer columns, List<CustomProperties> properties) {
+    /** Parses the positions of all columns. Without a header, columns without a position are numbered in order. The date of a file has no field. */
+    void read(JsonPointer columns, List<CustomProperties> properties, Optional<String> dateColumn) {
         Map<Integer, Integer> owners = new HashMap<>();
         for (int i = 0; i < properties.size(); i++) {
             JsonPointer place = properties.get(i).value(POSITION);
@@ -48,9 +49,14 @@ final class ColumnPositionsParser {
             return;
         }
         boolean none = owners.isEmpty();
+        int field = 0;
         for (int i = 0; i < positions.size(); i++) {
+            if (dateColumn.isPresent()
+                    && dateColumn.equals(document.text(columns.appendIndex(i).appendProperty("name")))) {
+                continue;
+            }
             if (none) {
-                positions.set(i, i + 1);
+                positions.set(i, ++field);
             } else if (positions.get(i) == 0) {
                 problems.missing(
                         columns.appendIndex(i),

@@ -76,7 +76,7 @@ final class ColumnsParser {
         for (int i = 0; i < document.at(COLUMNS).size(); i++) {
             properties.add(CustomProperties.of(document, COLUMNS.appendIndex(i), PROPERTIES, problems));
         }
-        positions.read(COLUMNS, properties);
+        positions.read(COLUMNS, properties, dateColumn);
         List<Column> columns = new ArrayList<>();
         for (int i = 0; i < properties.size(); i++) {
             CustomProperties own = properties.get(i);

@@ -157,6 +157,18 @@ class FolderDraftTest {
     }
 
     @Test
+    void datesFilesWithoutAHeaderByTheirNames() throws IOException {
+        SourceFile july = file("2025-07-14.csv", "1,5.5\n2,6.5\n3,7.5\n");
+        DatasetContract contract = contract(july, file("2025-08-14.csv", "4,8.5\n5,9.5\n6,1.5\n"));
+
+        assertThat(contract.csv().header().present()).isFalse();
+        assertThat(contract.columns().stream().filter(column -> column.fromName().isEmpty()))
+                .extracting(Column::position)
+                .containsExactly(1, 2);
+        assertThat(contract.series().orElseThrow().dateColumn()).isPresent();
+    }
+
+    @Test
     void makesATextOfCodesWithLeadingZerosInAnyFile() throws IOException {
         DatasetContract contract = contract(
                 file("a.csv", "Centre,Amount", 1, 900, row -> row % 9 + "," + row),
