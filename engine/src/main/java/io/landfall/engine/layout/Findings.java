@@ -52,8 +52,8 @@ public record Findings(
     /**
      * How the numbers of such a column are written.
      *
-     * @param padded the longest one with a leading zero
-     * @param shortest the length of the shortest one in the same batches
+     * @param padded the longest one with a leading zero; empty if there is none
+     * @param shortest the length of the shortest one
      */
     public record Zeros(String padded, int shortest) {
         Zeros plus(Zeros later) {
@@ -109,7 +109,7 @@ public record Findings(
         for (Map.Entry<Integer, Zeros> each : new TreeMap<>(zeros).entrySet()) {
             Column column = contract.columns().get(each.getKey());
             String padded = each.getValue().padded();
-            if (column.pattern().isPresent()) {
+            if (padded.isEmpty() || column.pattern().isPresent()) {
                 continue;
             }
             if (Growth.isAllowedBy(contract)) {

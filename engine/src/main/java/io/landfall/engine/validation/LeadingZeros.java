@@ -16,7 +16,7 @@ final class LeadingZeros {
 
     private LeadingZeros() {}
 
-    /** By the indexes of the columns that have some. */
+    /** By the indexes of the columns of whole numbers; another batch may have the leading zeros. */
     static Map<Integer, Findings.Zeros> in(SliceBatch batch, TypedBatch typed) {
         Map<Integer, Findings.Zeros> found = new HashMap<>();
         boolean[] present = batch.context().present();
@@ -25,10 +25,7 @@ final class LeadingZeros {
                     && SpelledValue.isNumber(
                             batch.context().contract().columns().get(column).type())
                     && !hasFractions(batch, typed, column)) {
-                long padded = padded(batch, typed, column);
-                if (padded != 0) {
-                    found.put(column, around(padded, batch, typed, column));
-                }
+                found.put(column, of(batch, typed, column));
             }
         }
         return found;
@@ -47,14 +44,14 @@ final class LeadingZeros {
         return false;
     }
 
-    /** The slice of the longest value with a leading zero; 0 if there is none. */
-    private static long padded(SliceBatch batch, TypedBatch typed, int column) {
+    private static Findings.Zeros of(SliceBatch batch, TypedBatch typed, int column) {
         byte[] data = batch.data();
         long[] slices = batch.slices(column);
         int[] rows = typed.selection();
         int selected = typed.selected();
         long padded = 0;
         int longest = 1;
+        int shortest = MAX_DIGITS;
         for (int n = 0; n < selected; n++) {
             long slice = slices[rows[n]];
             int length = SliceBatch.length(slice);
@@ -65,20 +62,12 @@ final class LeadingZeros {
                 padded = slice;
                 longest = length;
             }
-        }
-        return padded;
-    }
-
-    private static Findings.Zeros around(long padded, SliceBatch batch, TypedBatch typed, int column) {
-        int shortest = SliceBatch.length(padded);
-        for (int n = 0; n < typed.selected(); n++) {
-            if (!typed.column(column).isMissing(typed.selectedRow(n))) {
-                shortest = Math.min(shortest, batch.length(column, typed.selectedRow(n)));
+            if (length < shortest && !typed.column(column).isMissing(rows[n])) {
+                shortest = length;
             }
         }
         return new Findings.Zeros(
-                new String(
-                        batch.data(), SliceBatch.start(padded), SliceBatch.length(padded), StandardCharsets.US_ASCII),
+                new String(data, SliceBatch.start(padded), SliceBatch.length(padded), StandardCharsets.US_ASCII),
                 shortest);
     }
 

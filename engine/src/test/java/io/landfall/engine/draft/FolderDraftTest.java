@@ -162,7 +162,8 @@ class FolderDraftTest {
         DatasetContract contract = contract(july, file("2025-08-14.csv", "4,8.5\n5,9.5\n6,1.5\n"));
 
         assertThat(contract.csv().header().present()).isFalse();
-        assertThat(contract.columns().stream().filter(column -> column.fromName().isEmpty()))
+        assertThat(contract.columns().stream()
+                        .filter(column -> column.fromName().isEmpty()))
                 .extracting(Column::position)
                 .containsExactly(1, 2);
         assertThat(contract.series().orElseThrow().dateColumn()).isPresent();
