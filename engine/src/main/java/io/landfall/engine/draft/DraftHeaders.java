@@ -109,6 +109,7 @@ final class DraftHeaders {
         Optional<LocalDate> last = heads.get(earlier.get(earlier.size() - 1)).date();
         Optional<LocalDate> next = heads.get(match.later().files().get(0)).date();
         return heads.get(earlier.get(0)).fields().get(match.earlier().field()).kind() == CellKind.NUMBER
+                && !match.hasSameMainWords()
                 && (last.isEmpty() || next.isEmpty() || !next.get().isAfter(last.get()));
     }
 

@@ -86,7 +86,12 @@ public final class HeaderHistory {
      * @param isEvident whether the two have the same words, or abbreviations of them
      * @param rivals headers beside the later one whose names are as similar, so that a person should choose
      */
-    public record Match(Spelling earlier, Spelling later, Reason reason, boolean isEvident, List<Spelling> rivals) {}
+    public record Match(Spelling earlier, Spelling later, Reason reason, boolean isEvident, List<Spelling> rivals) {
+        /** Whether the headers differ at most in units and abbreviations. */
+        public boolean hasSameMainWords() {
+            return new SimilarHeader(earlier.header()).hasSameMainWords(new SimilarHeader(later.header()));
+        }
+    }
 
     /** A spelling while it is compared. */
     private static final class Track {

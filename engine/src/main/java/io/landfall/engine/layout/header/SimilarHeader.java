@@ -27,6 +27,10 @@ final class SimilarHeader {
     private static final int MAX_FURTHER_WORDS = 2;
 
     private final List<String> words;
+
+    /** Without units, and without particles such as the end of «Кол-во». */
+    private final List<String> mainWords;
+
     private final List<String> numbers;
     private final List<String> units;
     private final String key;
@@ -36,6 +40,12 @@ final class SimilarHeader {
         List<String> written =
                 WORD.matcher(header).results().map(MatchResult::group).toList();
         words = written.stream().map(HeaderKey::of).toList();
+        mainWords = written.stream()
+                .filter(word -> word.length() >= MIN_ABBREVIATION
+                        && !Vocabulary.isUnit(word)
+                        && Vocabulary.currency(word).isEmpty())
+                .map(HeaderKey::of)
+                .toList();
         numbers = written.stream()
                 .filter(word -> Character.isDigit(word.charAt(0)) || Vocabulary.month(word) > 0)
                 .map(word -> Vocabulary.month(word) > 0 ? "month " + Vocabulary.month(word) : word)
@@ -78,6 +88,13 @@ final class SimilarHeader {
             return MORE_WORDS;
         }
         return further == 1 && isSameWord(key, other.key) ? ABBREVIATED : 0;
+    }
+
+    /** Whether neither has a word of its own that could name another measure, as "tax" does. */
+    boolean hasSameMainWords(SimilarHeader other) {
+        return !mainWords.isEmpty()
+                && mainWords.size() == other.mainWords.size()
+                && areAmong(mainWords, other.mainWords, SimilarHeader::isAbbreviated);
     }
 
     private static boolean areAmong(List<String> some, List<String> all, BiPredicate<String, String> isAlike) {
