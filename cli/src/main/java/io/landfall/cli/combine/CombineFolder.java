@@ -96,7 +96,11 @@ final class CombineFolder {
         if (tables.isEmpty() && remarks.refused.isEmpty()) {
             throw Refusal.wrongInput(Terminal.plain(folder + " has no tables to combine"));
         }
-        interview.unseen().forEach(remarks.warnings::putIfAbsent);
+        interview.unseen().forEach((name, why) -> {
+            if (!remarks.leftOut.containsKey(name)) {
+                remarks.warnings.putIfAbsent(name, why);
+            }
+        });
         return new Result(tables, interview.decisions(), remarks, saved);
     }
 
