@@ -117,7 +117,13 @@ class FolderDraftTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Cost, 2024-03, 5", "Revenue tax, 2024-03, 5", "Takings, 2024-04, 4", "Rev. USD, 2024-03, 4"})
+    @CsvSource({
+        "Cost, 2024-03, 5",
+        "Revenue tax, 2024-03, 5",
+        "Takings, 2024-04, 4",
+        "Rev. USD, 2024-03, 4",
+        "Revenue mio, 2024-03, 5"
+    })
     void asksBeforeItJoinsNumbersUnderOtherWords(String header, String month, int columns) throws IOException {
         DatasetContract contract = contract(
                 file(

@@ -21,6 +21,10 @@ final class SimilarHeader {
 
     private static final Pattern WORD =
             Pattern.compile("\\d+|\\p{Lu}+(?!\\p{Ll})|\\p{Lu}?[\\p{L}&&[^\\p{Lu}]]+|[%\\p{Sc}]");
+
+    /** These units change what a number means. */
+    private static final Pattern SCALE = Pattern.compile("(?iu)%|k|m|mn|bn|tsd|mio|тыс|млн|млрд");
+
     private static final int MIN_STEM = 4;
     private static final int MIN_ABBREVIATION = 3;
     private static final int MAX_ENDING = 2;
@@ -41,9 +45,10 @@ final class SimilarHeader {
                 WORD.matcher(header).results().map(MatchResult::group).toList();
         words = written.stream().map(HeaderKey::of).toList();
         mainWords = written.stream()
-                .filter(word -> word.length() >= MIN_ABBREVIATION
-                        && !Vocabulary.isUnit(word)
-                        && Vocabulary.currency(word).isEmpty())
+                .filter(word -> SCALE.matcher(word).matches()
+                        || (word.length() >= MIN_ABBREVIATION
+                                && !Vocabulary.isUnit(word)
+                                && Vocabulary.currency(word).isEmpty()))
                 .map(HeaderKey::of)
                 .toList();
         numbers = written.stream()
