@@ -3,18 +3,13 @@ package io.landfall.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import java.util.stream.Stream;
-import java.util.UUID;
-import java.util.Optional;
-import java.time.Instant;
-import io.landfall.job.control.Control;
-import io.landfall.contract.event.EventData.Outcome;
-import io.landfall.contract.event.EventData.CommandResult;
-import io.landfall.contract.event.EventData.Command;
-import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.answer.Choices;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.event.EventData.CommandResult;
+import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.columns.HeaderTimeline;
 import io.landfall.contract.internal.columns.HeaderTimeline.Spelling;
 import io.landfall.contract.internal.history.DatasetState;
@@ -28,16 +23,21 @@ import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.engine.storage.JoinParts;
 import io.landfall.job.arrival.FolderAtRest;
+import io.landfall.job.control.Control;
 import io.landfall.job.direct.DirectJob;
 import io.landfall.job.direct.Progress;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,7 +122,11 @@ class ChangingColumnsTest {
         String id = UUID.randomUUID().toString();
         Command command = new Command(verb.word(), arguments, "test");
         StageEvent event = new StageEvent(id, id, "test", Instant.now(), 0, command);
-        return job.command(DATASET, (settings, contracts, threads) -> Control.connect(settings, contracts, threads).carryOut(event, command))
+        return job
+                .command(
+                        DATASET,
+                        (settings, contracts, threads) ->
+                                Control.connect(settings, contracts, threads).carryOut(event, command))
                 .stream()
                 .flatMap(each -> each.data() instanceof CommandResult result && result.outcome() != Outcome.DONE
                         ? Stream.of(result.message())
@@ -132,7 +136,16 @@ class ChangingColumnsTest {
 
     private void answer(String name, int choice) throws Exception {
         Question question = entry(name).question().orElseThrow();
-        assertThat(carryOut(Verb.ANSWER, Map.of("dataset", DATASET, "question", question.id(), "choice", Choices.argument(question.choices().get(choice))))).isEmpty();
+        assertThat(carryOut(
+                        Verb.ANSWER,
+                        Map.of(
+                                "dataset",
+                                DATASET,
+                                "question",
+                                question.id(),
+                                "choice",
+                                Choices.argument(question.choices().get(choice)))))
+                .isEmpty();
     }
 
     private List<String> rows(String columns) throws Exception {

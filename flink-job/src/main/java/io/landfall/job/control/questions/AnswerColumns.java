@@ -34,6 +34,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -126,7 +127,9 @@ final class AnswerColumns {
         Optional<String> own = order.find(Argument.CHANGES);
         ColumnChoices chosen = ColumnChoices.parse(own.orElse(choice.value()))
                 .orElseThrow(() -> new RefusedException(Message.of("answer.no-matches")));
-        DatasetContract contract = contracts.of(order.dataset(contracts)).orElseThrow();
+        // The column may have been added a moment ago, by another file of the unit.
+        DatasetContract contract =
+                Objects.requireNonNull(contracts.latest().byDataset().get(order.dataset(contracts)));
         List<FileRef> files = new ArrayList<>();
         Set<String> settled = new HashSet<>();
         for (LedgerEntry entry : waiting) {
