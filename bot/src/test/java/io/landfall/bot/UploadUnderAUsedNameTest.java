@@ -2,8 +2,8 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.chat.Browser;
 import io.landfall.bot.telegram.FileSource;
+import io.landfall.chat.Browser;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -6,6 +6,7 @@ import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventType;
+import io.landfall.contract.internal.history.History;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
@@ -175,7 +176,26 @@ class ReplacementTest {
         send("overwritten", "fixed.csv", corrected());
         job.drop("overwritten", "sales.csv", sales("north", 4, 10).getBytes(StandardCharsets.UTF_8));
         job.closed("overwritten", "sales.csv", 2);
-        answer("overwritten", "fixed.csv", "replace");
+        String asked = job.closed("overwritten", "fixed.csv", 1)
+                .question()
+                .orElseThrow()
+                .id();
+        CommandResult outdated =
+                command("answer", "overwritten", "fixed.csv", Map.of("question", asked, "choice", "replace"));
+
+        assertThat(outdated.message()).contains("has changed, so nothing was done", "Accept: 19 rows added");
+        assertThat(counting("overwritten")).containsExactly("sales.csv");
+
+        String anew = History.read(hdfs, "overwritten")
+                .state()
+                .doubted()
+                .get(0)
+                .decision()
+                .doubt()
+                .orElseThrow()
+                .question()
+                .id();
+        command("answer", "overwritten", "fixed.csv", Map.of("question", anew, "choice", "store"));
 
         assertThat(counting("overwritten")).containsExactly("fixed.csv", "sales.csv");
     }

@@ -226,7 +226,13 @@ class FileDatesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Lease of 21.02.2020", "Licence of 21.03.2026", "Lease for February 2020", "Договор от 15.01.2026"})
+    @ValueSource(
+            strings = {
+                "Lease of 21.02.2020",
+                "Licence of 21.03.2026",
+                "Lease for February 2020",
+                "Договор от 15.01.2026"
+            })
     void asksIfTheDateBesideTheDayOfPrintingMayBeAboutSomethingElse(String line) throws IOException {
         byte[] file = Reading.utf8("Stock, generated 25.04.2026\n" + line + "\n\n" + ROWS);
         DatasetContract contract = contract("snapshots", "title");
