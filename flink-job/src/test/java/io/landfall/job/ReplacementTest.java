@@ -196,6 +196,7 @@ class ReplacementTest {
                 .question()
                 .id();
         command("answer", "overwritten", "fixed.csv", Map.of("question", anew, "choice", "store"));
+        job.closed("overwritten", "fixed.csv", 2);
 
         assertThat(counting("overwritten")).containsExactly("fixed.csv", "sales.csv");
     }
