@@ -186,10 +186,10 @@ class ReplacementTest {
         assertThat(outdated.message()).contains("has changed, so nothing was done", "Accept: 19 rows added");
         assertThat(counting("overwritten")).containsExactly("sales.csv");
 
-        String anew = History.read(hdfs, "overwritten")
-                .state()
-                .doubted()
-                .get(0)
+        String anew = History.read(hdfs, "overwritten").state().doubted().stream()
+                .filter(version -> version.name().equals("fixed.csv"))
+                .findFirst()
+                .orElseThrow()
                 .decision()
                 .doubt()
                 .orElseThrow()
