@@ -74,8 +74,12 @@ final class PageTrial {
         browser.await("tr.stored a", name).click();
         assertThat(browser.await(".numbers").getText()).contains("60").doesNotContain("57");
         browser.await(".sample td", name + " 1");
-        URI report = URI.create(browser.await("main a[href$='/pdf']").getAttribute("href"));
         browser.screenshot("stored-" + language);
+
+        browser.driver().get(page.resolve("/reports").toString());
+        URI report = URI.create(browser.await("tr:has(a[href$='/pdf'])", name.replace(" 2026", ""))
+                .findElement(By.cssSelector("a[href$='/pdf']"))
+                .getAttribute("href"));
         assertThat(download(report)).startsWith("%PDF");
     }
 
