@@ -82,11 +82,12 @@ final class Repetitions {
         return List.copyOf(found.values());
     }
 
-    /** Months are often alike, so only a file that is wholly equal is suspect. A time of modification states no period. */
+    /** Months are often alike, so only a file with all rows of the other is suspect. A time of modification states no period. */
     private boolean isOtherPeriod(Version version, Version other, Shared shared) {
         return rules.areOfTwoDates(version, other)
                 && version.facts().date().isPresent()
-                && !areEqual(version, other, shared);
+                && shared.equal().size()
+                        < Math.min(version.stored().rows(), other.stored().rows());
     }
 
     private static boolean areEqual(Version version, Version other, Shared shared) {
@@ -177,6 +178,12 @@ final class Repetitions {
 
     private Answer recommend(Version version, Version other, Shared shared) {
         if (rules.areOfTwoDates(version, other)) {
+            boolean hasGrown = shared.equal().size() == other.stored().rows()
+                    && version.stored().rows() > other.stored().rows()
+                    && rules.isLater(version, other);
+            if (hasGrown) {
+                return Answer.REPLACE;
+            }
             return areEqual(version, other, shared) ? Answer.REFUSE : Answer.ADD;
         }
         Optional<Span> span = version.facts().span();

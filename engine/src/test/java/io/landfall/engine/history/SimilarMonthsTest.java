@@ -55,6 +55,17 @@ class SimilarMonthsTest {
     }
 
     @Test
+    void aListThatGrowsAsksInsteadOfCountingTwice(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "item,amount", BY_NAME);
+        data.put("2026-03-01.csv", "saw,1", "drill,2", "file,3");
+        String next = data.put("2026-03-02.csv", "saw,1", "drill,2", "file,3", "vice,4");
+        assertThat(data.counting()).hasSize(3);
+
+        data.answer(next, data.advice(next));
+        assertThat(data.counting()).containsExactlyInAnyOrder("saw,1", "drill,2", "file,3", "vice,4");
+    }
+
+    @Test
     void theDateOfTheNameSufficesWithoutAColumn(@TempDir Path root) throws Exception {
         SmallDataset data = new SmallDataset(root, "item,amount", BY_NAME);
         data.put("2026-01-31.csv", costs(30));
