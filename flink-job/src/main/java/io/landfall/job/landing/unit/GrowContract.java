@@ -178,7 +178,7 @@ final class GrowContract {
         Edits.apply(edits, editor);
     }
 
-    /** What two files need of one column. Of formats the first holds, and the other file is read by its own values. */
+    /** Merges the changes that two files need in one column. If their formats differ, the first is declared. */
     private static Growth both(Growth one, Growth other) {
         if (one.value().equals(other.value()) || one.kind() == Growth.Kind.FORMAT) {
             return one;
