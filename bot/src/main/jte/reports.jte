@@ -52,7 +52,7 @@
         @endfor
         @for(Standing standing : reports)
         !{Reports.Made made = standing.made();}
-          <tr>
+          <tr data-key="${made.report().reportId()}">
             <td><bdi>${made.report().title()}</bdi>@if(made.report().revision() > 1)<small>${texts.get("report.revision", made.report().revision())}</small>@endif@if(made.report().file().isPresent())<small><a href="/files/${made.report().file().get().key()}"><bdi>${made.report().file().get().name()}</bdi></a></small>@endif
               @template.outdated.mark(texts = texts, standing = standing)</td>
             <td>${texts.day(made.report().from())} … ${texts.day(made.report().to())}</td>

@@ -150,6 +150,17 @@ public final class Browser implements AutoCloseable {
                         .orElse(null));
     }
 
+    /** Waits for a link within an element that shows a text, and returns its address. It reads both at once, between two updates of the page. */
+    public String awaitLink(String css, String text, String link) {
+        String script = """
+                const [css, text, link] = arguments;
+                return [...document.querySelectorAll(css)].filter((found) => found.innerText.includes(text))
+                  .map((found) => found.querySelector(link)?.href).find(Boolean);""";
+        return patiently()
+                .withMessage("no " + css + " shows " + text + " and has " + link)
+                .until(page -> (String) driver.executeScript(script, css, text, link));
+    }
+
     /** A page may change while it is looked at. */
     private FluentWait<WebDriver> patiently() {
         return new WebDriverWait(driver, PATIENCE, BETWEEN_LOOKS).ignoring(StaleElementReferenceException.class);

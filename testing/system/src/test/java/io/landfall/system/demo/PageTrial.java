@@ -77,9 +77,7 @@ final class PageTrial {
         browser.screenshot("stored-" + language);
 
         browser.driver().get(page.resolve("/reports").toString());
-        URI report = URI.create(browser.await("tr:has(a[href$='/pdf'])", name.replace(" 2026", ""))
-                .findElement(By.cssSelector("a[href$='/pdf']"))
-                .getAttribute("href"));
+        URI report = URI.create(browser.awaitLink("tr", name.replace(" 2026", ""), "a[href$='/pdf']"));
         assertThat(download(report)).startsWith("%PDF");
     }
 
