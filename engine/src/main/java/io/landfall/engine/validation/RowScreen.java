@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.layout.Findings;
@@ -23,7 +24,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -42,6 +45,7 @@ public final class RowScreen {
     private final Pattern delimiter;
     private final boolean asks;
     private final boolean isLenient;
+    private final Set<String> mayHaveWords;
     private final int[] texts;
     private final int[] identifying;
 
@@ -59,6 +63,10 @@ public final class RowScreen {
         this.delimiter = Pattern.compile(String.valueOf(dialect.delimiter()), Pattern.LITERAL);
         this.asks = contract.reading().mode() == Mode.ASK;
         this.isLenient = Growth.isAllowedBy(contract);
+        this.mayHaveWords = columns.stream()
+                .filter(column -> isLenient && CodeQuestion.mayHaveWords(contract, column))
+                .map(Column::name)
+                .collect(Collectors.toSet());
         this.identifying = IntStream.range(0, columns.size())
                 .filter(index -> columns.get(index).fromName().isEmpty()
                         && !SpelledValue.isNumber(columns.get(index).type()))
@@ -104,6 +112,7 @@ public final class RowScreen {
                     || row.rule().equals("encoding")
                     || isReadable(row)
                     || isRemark(row)
+                    || (row.rule().equals("type") && mayHaveWords.contains(row.column()))
                     || (isAtEdge
                             && row.rule().equals("type")
                             && row.value().chars().noneMatch(Character::isDigit))) {

@@ -187,4 +187,17 @@ class GrowingDatasetTest {
         assertThat(renames(question, 1)).containsExactly("Returned Pieces = pieces", "Returned Amount = amount");
         assertThat(Reading.answered(SERIES, text, 1).rows()).containsExactly("2025-03-01|North|1|2.50");
     }
+
+    @Test
+    void asksAboutARecurringWordAmongNumbersThatAreNotAddedUp() throws IOException {
+        DatasetContract contract = series(Sales.COLUMNS + ", {name: floor, logicalType: integer}");
+        String plain = "2025-03-01,North,3,10.50,2\n".repeat(20);
+        String start = "Day,Shop,Pieces,Amount,floor\n" + plain;
+        String ground = "2025-03-02,South,4,7.25,G\n";
+
+        assertThat(Reading.question(contract, start + ground.repeat(3) + plain).subject()).isEqualTo("floor");
+        assertThat(Reading.answered(contract, start + ground.repeat(3) + plain, 1).rejected()).isEqualTo(3);
+        assertThat(Reading.of(contract, start + ground + plain).rejected()).isEqualTo(1);
+        assertThat(Reading.of(contract, start + "2025-03-02,South,G,7.25,1\n".repeat(3) + plain).rejected()).isEqualTo(3);
+    }
 }

@@ -10,8 +10,10 @@ import io.landfall.engine.value.WrittenNumber;
 import io.landfall.engine.value.WrittenTime;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.Row;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -19,6 +21,10 @@ import java.util.regex.Pattern;
 /** How the values of a declared column are written in one file. */
 final class ColumnEvidence {
     private static final int MAX_MISSING_WORDS = 20;
+    private static final int MAX_WORDS = 100;
+
+    /** A typing error does not come so often. */
+    private static final int MIN_RECURRING = 3;
 
     /** What a spreadsheet makes of a long code. */
     private static final Pattern ROUNDED_CODE = Pattern.compile("\\d[.,]\\d+E\\+\\d\\d");
@@ -30,6 +36,7 @@ final class ColumnEvidence {
     final WiderType wider = new WiderType();
     final Set<String> missing = new TreeSet<>();
 
+    private final Map<String, Integer> words = new TreeMap<>();
     private final Predicate<String> declared;
     private final boolean isLenient;
     private final boolean isOfTimes;
@@ -73,6 +80,7 @@ final class ColumnEvidence {
 
     private void add(String cell) {
         if (cell.isEmpty() || cell.equals(previous)) {
+            words.computeIfPresent(cell, (word, count) -> count + 1);
             return;
         }
         previous = cell;
@@ -92,7 +100,21 @@ final class ColumnEvidence {
                 && Vocabulary.isMissing(text)
                 && missing.size() < MAX_MISSING_WORDS) {
             missing.add(text);
+        } else if (!isDeclared && isExact && isWord(text) && (words.size() < MAX_WORDS || words.containsKey(cell))) {
+            words.merge(cell, 1, Integer::sum);
         }
+    }
+
+    private static boolean isWord(String text) {
+        return Character.isLetter(text.charAt(0)) && !Vocabulary.isMissing(text);
+    }
+
+    /** A word that stands in place of a number again and again. */
+    Optional<String> recurringWord() {
+        return words.entrySet().stream()
+                .filter(word -> word.getValue() >= MIN_RECURRING)
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     private void addText(String cell, String text) {

@@ -3,6 +3,7 @@ package io.landfall.engine.layout.spelling;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
@@ -11,6 +12,7 @@ import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.value.TimeTypes;
 import io.landfall.engine.value.WrittenTime;
 import io.landfall.format.record.CellType;
+import io.landfall.format.source.UnreadableFileException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -27,9 +29,13 @@ final class GrowingTypes {
         this.decisions = decisions;
     }
 
-    void ofNumbers(ColumnEvidence evidence, String decimalSign) {
+    void ofNumbers(ColumnEvidence evidence, String decimalSign) throws UnreadableFileException {
         Column column = evidence.column;
         if (mayWiden(column)) {
+            Optional<String> word = evidence.recurringWord();
+            if (word.isPresent() && CodeQuestion.mayHaveWords(contract, column)) {
+                decisions.decide(CodeQuestion.aboutWord(column, Decisions.shown(word.get())));
+            }
             evidence.wider
                     .than(column.type(), decimalSign)
                     .ifPresent(type -> decisions.need(new Growth(

@@ -100,11 +100,11 @@ final class AnswerColumns {
             throws IOException, RefusedException {
         Plan plan = ColumnChoices.areAskedBy(question)
                 ? ofHeaders(order, question, choice, waiting)
-                : ofZeros(order, question, choice, waiting);
+                : ofCodes(order, question, choice, waiting);
         return commands.keep(order.id(), PLAN, plan, Plan.class);
     }
 
-    private Plan ofZeros(Order order, Question question, Question.Choice choice, List<LedgerEntry> waiting) {
+    private Plan ofCodes(Order order, Question question, Question.Choice choice, List<LedgerEntry> waiting) {
         boolean areCodes = choice.value().equals(CodeQuestion.TEXT);
         return new Plan(
                 waiting.stream()
