@@ -23,9 +23,10 @@ public final class SummedHeaders {
             words("price|tariff|reading|balance|stock|temperature|pressure|speed|id|code|no|nr|number|cent(er|re)"
                     + "|цена|тариф|показани[ея]|остаток|сальдо|температура|давление|скорость|код|номер|\\w*preis");
 
-    private static final Pattern STOCK = words("balance|stock|on hand|остаток|остатки|сальдо|bestand");
+    private static final Pattern STOCK = words("balance|stock|on hand|market value|остаток|остатки|сальдо|bestand");
 
-    private static final Pattern CODE = words("id|code|no|nr|number(?! of)|^year|^month|код|номер|п/п|^год|^месяц");
+    private static final Pattern CODE =
+            words("(object|row|u)?id|rank|code|no|nr|number(?! of)|^year|^month|код|номер|п/п|^год|^месяц");
 
     /** These begin an amount or a count, whatever follows. */
     private static final Pattern SURE = words("^(total price|(total )?number of|количество|кол-во)");

@@ -1,8 +1,10 @@
 package io.landfall.engine.unusual;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules.UnusualFile;
+import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
@@ -129,7 +131,7 @@ public final class Comparison {
             ValueChecks.emptiness(file, peers, column).ifPresent(findings::add);
             if (ColumnSampler.isNumber(column.type())) {
                 ValueChecks.size(file, peers, column)
-                        .filter(any -> !isKey(column))
+                        .filter(any -> !isKey(column) && !isCode(column))
                         .ifPresent(findings::add);
             }
         }
@@ -141,6 +143,12 @@ public final class Comparison {
             findings.sort(Comparator.comparing(finding -> !GrossReasons.isGross(finding.reason())));
         });
         return findings;
+    }
+
+    private boolean isCode(Column column) {
+        return column.type() instanceof ColumnType.Int64
+                && SummedHeaders.isCode(column.title())
+                && !contract.overview().sums().contains(column.name());
     }
 
     private boolean isKey(Column column) {

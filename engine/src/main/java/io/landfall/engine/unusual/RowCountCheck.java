@@ -106,12 +106,22 @@ final class RowCountCheck {
                         .toList());
         Forecast plain = previous.tolerance() < level.tolerance() ? previous : level;
         Optional<Forecast> seasonal = time.filter(column -> file.of(column).hasDays())
+                .filter(column -> !continuesDrop(file, next, peers, column))
                 .flatMap(column -> seasonal(file, peers, column))
                 .filter(found -> found.tolerance() < Math.max(MIN_DROP, plain.tolerance()));
         // Without a season to go by, a number that was accepted before is usual.
         double lowest = Comparison.quantile(peers.stream().mapToDouble(RowCountCheck::log), 0);
         return seasonal.orElse(new Forecast(
                 plain.logRows(), Math.max(plain.tolerance(), plain.logRows() - lowest + Math.log(STEADY_FACTOR))));
+    }
+
+    /** After a lasting drop, the last season says nothing of the new level. */
+    private static boolean continuesDrop(Profile file, Profile next, List<Profile> peers, Column time) {
+        return Math.abs(log(file) - log(next)) < Math.log(STEADY_FACTOR)
+                && next.of(time).hasDays()
+                && seasonBefore(next, peers, time)
+                        .filter(rows -> rows - log(next) > MIN_DROP)
+                        .isPresent();
     }
 
     private static Optional<Forecast> seasonal(Profile file, List<Profile> peers, Column time) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import java.time.YearMonth;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,29 @@ class ComparisonTest {
 
         assertThat(Message.inEnglish(notes)).singleElement().asString().contains(sentence);
         assertThat(Unusual.isReason(notes.get(0))).isEqualTo(isAmber);
+    }
+
+    @Test
+    void comparesNoSizesOfCodes() {
+        SentFiles orders = new SentFiles("day:date order_id:integer");
+        for (int month = 1; month <= 5; month++) {
+            assertThat(orders.send("", rows("2025-0" + month, 28, 1, month < 5 ? "12" : "90012")))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void noticesALastingDropOfDailyFilesOnce() {
+        List<Integer> amber = IntStream.rangeClosed(10, 31)
+                .filter(day ->
+                        sales
+                                .send("", Collections.nCopies(day < 26 ? 200 : 110, "2025-03-" + day + ",12.5,kg"))
+                                .stream()
+                                .anyMatch(Unusual::isReason))
+                .boxed()
+                .toList();
+
+        assertThat(amber).containsExactly(26);
     }
 
     @Test

@@ -56,6 +56,7 @@ final class SentFiles {
         return switch (name) {
             case "date" -> new ColumnType.Date("yyyy-MM-dd");
             case "time" -> new ColumnType.Timestamp("yyyy-MM-dd'T'HH:mm:ss", "");
+            case "integer" -> new ColumnType.Int64();
             case "number" -> new ColumnType.Float64();
             case "money" -> new ColumnType.Decimal(18, 5);
             default -> new ColumnType.Text();
