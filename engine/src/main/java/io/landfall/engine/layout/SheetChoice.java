@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
@@ -33,6 +34,9 @@ import java.util.stream.IntStream;
 
 /** Chooses the sheets that have the table of a contract, and names all others in a note. */
 final class SheetChoice {
+
+    /** A table is at least so many times longer than an extract of it. */
+    private static final int EXTRACT_FACTOR = 10;
 
     private final DatasetContract contract;
     private final Decisions decisions;
@@ -125,6 +129,7 @@ final class SheetChoice {
                 Comparator.comparingInt(Match::count)
                         .thenComparingLong(match -> match.sheet().lines(1).count()));
         List<Sheet> chosen = new ArrayList<>();
+        matches.removeIf(match -> isExtract(match, best));
         for (Match match : matches) {
             boolean isPossible = match.header().size() >= best.count() || !lacksMandatory(match);
             boolean isSure = match.equals(best) || (isNear(match, best) && isPossible);
@@ -154,6 +159,19 @@ final class SheetChoice {
             }
         }
         return chosen;
+    }
+
+    /** Rankings and the like are short, and stand in blocks side by side, while the whole table has one block. */
+    private boolean isExtract(Match match, Match best) {
+        List<String> header = match.header();
+        int[] columns = names.match(header);
+        return Growth.isAllowedBy(contract)
+                && match.count() > 0
+                && Set.copyOf(best.header()).size() == best.header().size()
+                && EXTRACT_FACTOR * match.sheet().lines(1).count()
+                        < best.sheet().lines(1).count()
+                && IntStream.range(0, columns.length)
+                        .allMatch(field -> columns[field] < 0 || Collections.frequency(header, header.get(field)) > 1);
     }
 
     /** Whether a chosen sheet continues the table without a header. */

@@ -88,6 +88,23 @@ class SheetsTest {
     }
 
     @Test
+    void aSeriesOnlyNamesAShortExtractInBlocksSideBySide() throws IOException {
+        WrittenBook book = new WrittenBook()
+                .sheet("Best")
+                .row("Shop", "Pieces", "Amount", "", "Shop", "Pieces", "Amount")
+                .row("North", 3, 700.5, "", "South", 4, 20.25);
+        month(book, "Март", 3);
+        for (int day = 3; day <= 30; day++) {
+            book.row(LocalDate.of(2025, 3, day), "East", 1, 2.5);
+        }
+
+        Reading read = Reading.of(Reading.contract(COLUMNS, "reading: ask", "series: additions"), book);
+
+        assertThat(read.rows()).hasSize(30);
+        assertThat(String.join("\n", read.notes())).contains("'Best'");
+    }
+
+    @Test
     void aDeclaredSheetDecides() throws IOException {
         Reading read = Reading.of(Reading.contract(COLUMNS, "format: xlsx", "reading: ask", "sheet: 2"), twoMonths());
 
