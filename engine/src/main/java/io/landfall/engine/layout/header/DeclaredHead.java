@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
@@ -138,7 +139,10 @@ public final class DeclaredHead {
                 best = Optional.of(new TextHead(text, frame.orElseThrow(), 1, true));
                 most = count - (isQuoted ? 1 : 0);
             }
-            if (most == names.inFile().size()) {
+            // Most files of a long series lack some column, and the search with other delimiters is slow.
+            boolean isAllKnown =
+                    most > 2 && most == best.orElseThrow().frame().names().size() && Growth.isAllowedBy(contract);
+            if (isAllKnown || most == names.inFile().size()) {
                 break;
             }
             if (isFirst) {
