@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -50,8 +51,8 @@ final class DraftSeries {
     private Kind kind = Kind.ADDITIONS;
     private Optional<DateSource> date = Optional.empty();
 
-    /** Whether only a word says that the numbers are levels. "Stock issues" has such a word, too. */
-    private boolean restsOnWord;
+    /** Whether only a word or a partial repetition says that the numbers are levels. "Stock issues" has such a word, too. */
+    private boolean needsConfirmation;
 
     /** A file and the next one. */
     private record Pair(SeenFile earlier, SeenFile later) {
@@ -220,17 +221,47 @@ final class DraftSeries {
     private boolean areSnapshots(DateSource place) {
         List<Pair> pairs = pairs(place);
         boolean addsNothing = contract.overview().sums().isEmpty();
+        List<Pair> some = spread(pairs, MAX_COMPARED);
         return (place != DateSource.SHEET
                         || files.stream()
                                 .allMatch(file -> file.sample().tables().size() == 1))
                 && mostly(pairs, pair -> !day(pair.earlier(), place).equals(day(pair.later(), place)))
-                && mostly(
-                        spread(pairs, MAX_COMPARED), pair -> listLevels(pair) || (addsNothing && repeatExactly(pair)));
+                && (mostly(
+                                some,
+                                pair -> listLevels(pair)
+                                        || (addsNothing && (repeatExactly(pair) || repeatButForOneLabel(pair))))
+                        || (addsNothing && stayAtTimes(some)));
+    }
+
+    /** The figures of the same items may all stay as they are, which those of events hardly do. Once may be a copied file. */
+    private boolean stayAtTimes(List<Pair> pairs) {
+        boolean stay = mostly(pairs, DraftSeries::listSameItems)
+                && pairs.stream().filter(DraftSeries::repeatExactly).count() > Math.max(1, pairs.size() / 10);
+        needsConfirmation |= stay;
+        return stay;
+    }
+
+    private static boolean listSameItems(Pair pair) {
+        List<SeenRows> items =
+                pair.rows().stream().map(SeenRows::withoutNumbers).toList();
+        return items.get(0).isList() && items.get(0).equality(items.get(1)) >= MIN_AGREEMENT;
     }
 
     private static boolean repeatExactly(Pair pair) {
         List<SeenRows> rows = pair.rows();
         return rows.get(0).rows().size() >= MIN_REPEATED_ROWS && rows.get(0).equality(rows.get(1)) >= MIN_AGREEMENT;
+    }
+
+    /** A list may have a text that changes with each export, such as a link or a position. */
+    private boolean repeatButForOneLabel(Pair pair) {
+        List<SeenRows> rows = pair.rows();
+        boolean agree = rows.get(0).rows().size() >= MIN_REPEATED_ROWS
+                && IntStream.range(0, rows.get(0).rows().get(0).labels().size()).anyMatch(label -> {
+                    SeenRows earlier = rows.get(0).withoutLabel(label);
+                    return earlier.isList() && earlier.equality(rows.get(1).withoutLabel(label)) >= MIN_AGREEMENT;
+                });
+        needsConfirmation |= agree;
+        return agree;
     }
 
     /** Rents and wages hardly change either, and do add up. So a word must say that the numbers are levels, if there are any. */
@@ -247,7 +278,8 @@ final class DraftSeries {
         List<SeenRows> rows = pair.rows().stream().map(SeenRows::undated).toList();
         boolean agree = rows.stream().allMatch(SeenRows::isList)
                 && rows.get(0).agreement(rows.get(1)) >= MIN_AGREEMENT_OF_SNAPSHOTS;
-        restsOnWord |= agree && !OverviewColumns.numbers(contract.columns()).isEmpty();
+        needsConfirmation |=
+                agree && !OverviewColumns.numbers(contract.columns()).isEmpty();
         return agree;
     }
 
@@ -260,7 +292,7 @@ final class DraftSeries {
     List<Edit> edits(Questions questions) {
         List<Message> answers = List.of(Message.of("draft.levels.yes"), Message.of("draft.levels.no"));
         if (kind == Kind.SNAPSHOTS
-                && restsOnWord
+                && needsConfirmation
                 && questions.chooseForAll(Message.of("draft.levels"), answers, 0) == 1) {
             kind = Kind.ADDITIONS;
             date = date.filter(place -> place != DateSource.ROWS);

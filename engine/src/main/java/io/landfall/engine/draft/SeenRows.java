@@ -2,6 +2,7 @@ package io.landfall.engine.draft;
 
 import java.time.LocalDate;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,6 +47,22 @@ record SeenRows(List<Row> rows) {
     SeenRows undated() {
         return new SeenRows(rows.stream()
                 .map(row -> new Row(LocalDate.MIN, row.labels(), row.numbers()))
+                .toList());
+    }
+
+    SeenRows withoutNumbers() {
+        return new SeenRows(rows.stream()
+                .map(row -> new Row(row.day(), row.labels(), List.of()))
+                .toList());
+    }
+
+    SeenRows withoutLabel(int index) {
+        return new SeenRows(rows.stream()
+                .map(row -> {
+                    List<String> labels = new ArrayList<>(row.labels());
+                    labels.remove(index);
+                    return new Row(row.day(), labels, row.numbers());
+                })
                 .toList());
     }
 

@@ -9,6 +9,7 @@ import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -130,6 +131,17 @@ class DraftSeriesTest {
     }
 
     @Test
+    void addsUpMarketValuesWithinASnapshot() throws IOException {
+        assertThat(Reading.draft(
+                                items("stocks 2025-07-14.csv", "Item,Market value", "", 20),
+                                items("stocks 2025-07-15.csv", "Item,Market value", "", 21))
+                        .contract()
+                        .overview()
+                        .sums())
+                .containsExactly("market_value");
+    }
+
+    @Test
     void addsUpTheStockWithinASnapshot() throws IOException {
         assertThat(Reading.draft(
                                 items("2025-07-14.csv", "Товар,Остаток", "", 20),
@@ -138,5 +150,34 @@ class DraftSeriesTest {
                         .overview()
                         .sums())
                 .containsExactly("ostatok");
+    }
+
+    private static SourceFile list(String name, String header, IntFunction<String> row) {
+        return Reading.file(
+                name,
+                Reading.utf8(IntStream.rangeClosed(1, 30)
+                        .mapToObj(row)
+                        .collect(Collectors.joining("\n", header + "\n", "\n"))));
+    }
+
+    @Test
+    void findsARegisterWithOneTextThatAlwaysChanges() throws IOException {
+        assertThat(series(
+                        list("2025-07-14.csv", "Hall,Seats,Link", row -> "Hall " + row + "," + 9 * row + ",a/" + row),
+                        list("2025-07-15.csv", "Hall,Seats,Link", row -> "Hall " + row + "," + 9 * row + ",b/" + row)))
+                .isEqualTo("SNAPSHOTS FILE file_date");
+    }
+
+    @Test
+    void findsSnapshotsWhoseFiguresOftenStay() throws IOException {
+        assertThat(series(grades(1, 1, 4, 4, 9))).isEqualTo("SNAPSHOTS FILE file_date");
+        assertThat(series(grades(1, 1, 4, 6, 9))).isEqualTo("ADDITIONS FILE file_date");
+    }
+
+    private static SourceFile[] grades(int... bases) {
+        return IntStream.range(0, bases.length)
+                .mapToObj(day ->
+                        list("2025-07-2" + day + ".csv", "Beach,Grade", row -> "Bay " + row + "," + (bases[day] + row)))
+                .toArray(SourceFile[]::new);
     }
 }
