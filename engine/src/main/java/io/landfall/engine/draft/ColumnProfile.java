@@ -37,6 +37,9 @@ final class ColumnProfile {
     private static final Pattern ADDRESS = Pattern.compile("\\d{1,3}(\\.[12]\\d\\d){3}");
     private static final Pattern BARE_EXPONENT = Pattern.compile("\\d+[eE]\\d+");
 
+    /** An O may be a mistyped zero. */
+    private static final Pattern LETTERED = Pattern.compile("\\d*[A-NP-Z]{1,3}\\d+");
+
     /** Statistics mark numbers as provisional, estimated and the like. */
     private static final Pattern FLAGGED = Pattern.compile("-?\\d[\\d.,]*+ ?[bdeprsu*†]{1,3}");
 
@@ -55,6 +58,7 @@ final class ColumnProfile {
         ZEROS,
         PLUS,
         BARE_EXPONENT,
+        LETTERED,
         WRAPPED,
         ADDRESS,
         DOTTED,
@@ -228,6 +232,9 @@ final class ColumnProfile {
 
     private void addWord(String text) {
         count(Sign.BOOLEAN, text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false"));
+        count(
+                Sign.LETTERED,
+                lengths.get(text.length()) && LETTERED.matcher(text).matches());
         count(Sign.BOUND, CellKind.isBound(text) || FLAGGED.matcher(text).matches());
         if (Vocabulary.isMissing(text) && (missingWords.size() < MAX_MISSING_WORDS || missingWords.contains(text))) {
             missingWords.add(text);

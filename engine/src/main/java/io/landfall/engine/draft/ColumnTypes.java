@@ -77,6 +77,10 @@ final class ColumnTypes {
                 || (column.count(Sign.PLUS) > 0 && (isCalledSo || column.sizes().integerDigits >= MIN_CODE_LENGTH))
                 || (column.sizes().integerDigits > NumberProfile.DOUBLE_DIGITS && !isMoney(column))
                 || (isCalledSo && isFixed)
+                || (column.count(Sign.LETTERED) > 0
+                        && column.lengths.cardinality() == 1
+                        && column.lengths.length() > MIN_CODE_LENGTH
+                        && !isMoney(column))
                 || (exponents > 0 && (isCalledSo || numbers < values || exponents == numbers))
                 || (numbers < values && (isCalledSo || isNumbering || isKey(column)));
     }

@@ -8,6 +8,8 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.sender.Sender;
 import io.landfall.contract.text.Glob;
 import io.landfall.engine.date.FileDates;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.Vocabulary.Meaning;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,6 +55,7 @@ final class DraftSenders {
                         Stream.of(byFolder(files), byFileName(files)),
                         contract.columns().stream()
                                 .filter(column -> column.type() instanceof ColumnType.Text)
+                                .filter(column -> !Vocabulary.occursIn(Meaning.PERIOD, column.source()))
                                 .map(column -> byColumn(files, column)))
                 .filter(DraftSenders::isEvident)
                 .findFirst()
@@ -150,6 +154,9 @@ final class DraftSenders {
         if (byName.size() < 2
                 || byName.size() > MAX_SENDERS
                 || !byName.keySet().stream().allMatch(NAME.asMatchPredicate())
+                || byName.keySet().stream()
+                        .allMatch(name -> Vocabulary.is(Meaning.WEEKDAY, name)
+                                || Vocabulary.monthNames().contains(name.toLowerCase(Locale.ROOT)))
                 || byName.keySet().stream().map(Sender::comparable).distinct().count() < byName.size()) {
             return false;
         }

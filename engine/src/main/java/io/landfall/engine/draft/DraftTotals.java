@@ -52,9 +52,15 @@ final class DraftTotals {
                 .filter(column -> column.type().logicalType().matches("number|integer"))
                 .filter(column ->
                         !Set.of(Values.KEY, Values.PERCENTS, Values.FRACTIONS).contains(column.values()))
-                .filter(column -> SummedHeaders.isSummed(column.header() + " " + column.unit()))
+                .filter(column -> SummedHeaders.isSummed(column.header() + " " + column.unit()) || countsEvents(column))
                 .map(ColumnDraft::name)
                 .toList();
+    }
+
+    private static boolean countsEvents(ColumnDraft column) {
+        return column.type().logicalType().equals("integer")
+                && Vocabulary.occursIn(Meaning.COUNTED, column.header())
+                && !SummedHeaders.isNeverSummed(column.header());
     }
 
     /** Whether most headers are Russian. English headers say nothing about their readers. */

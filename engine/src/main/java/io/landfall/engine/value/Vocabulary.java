@@ -49,6 +49,7 @@ public final class Vocabulary {
         KEY,
         MONEY,
         LEVEL,
+        COUNTED,
         TIME
     }
 
@@ -133,7 +134,10 @@ public final class Vocabulary {
     /** Whether a text stands for a missing number or date. */
     public static boolean isMissing(String text) {
         return is(Meaning.MISSING, text)
-                || (text.length() <= MAX_WORD_LENGTH && text.chars().allMatch(c -> "-–—−*.…:?".indexOf(c) >= 0));
+                || (text.length() <= MAX_WORD_LENGTH
+                        && text.chars()
+                                .allMatch(c -> Character.getType(c) == Character.DASH_PUNCTUATION
+                                        || "−*.…:?".indexOf(c) >= 0));
     }
 
     /** Whether a text consists of units, such as {@code l/min} or {@code тыс. руб.}. */

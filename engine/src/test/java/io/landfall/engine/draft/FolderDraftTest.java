@@ -257,4 +257,32 @@ class FolderDraftTest {
         assertThat(contract.series().orElseThrow().kind()).isEqualTo(SeriesRules.Kind.OVERLAPPING);
         assertThat(contract.fileRules().keys()).as("unread rows prove no key").isEmpty();
     }
+
+    @Test
+    void takesNoMonthsForSenders() throws IOException {
+        SourceFile[] months = IntStream.range(0, 36)
+                .mapToObj(month ->
+                        LocalDate.of(2021, 1, 1).plusMonths(month).toString().substring(0, 7))
+                .map(month ->
+                        file(month + ".csv", "Month,Stall,Amount", 1, 5, row -> month.substring(5) + ",S" + row + ",7"))
+                .toArray(SourceFile[]::new);
+
+        assertThat(contract(months).senders().all()).isEmpty();
+    }
+
+    @Test
+    void addsUpCountedEventsButNotTheirRunningTotals() throws IOException {
+        assertThat(contract(file("a.csv", "Route,Trips,Cumulative trips,Seats\nMill,5,50,40\nInn,6,70,30\n"))
+                        .overview()
+                        .sums())
+                .containsExactly("trips");
+    }
+
+    @Test
+    void makesATextOfCodesOfOneWidthIfOneHasALetter() throws IOException {
+        DatasetContract contract =
+                contract(file("a.csv", "Batch,Amount", 10, 90, row -> (row == 50 ? "204B" : "2041") + row + ",5"));
+
+        assertThat(contract.columns().get(0).type()).isInstanceOf(ColumnType.Text.class);
+    }
 }
