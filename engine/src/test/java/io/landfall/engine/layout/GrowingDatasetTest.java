@@ -195,9 +195,30 @@ class GrowingDatasetTest {
         String start = "Day,Shop,Pieces,Amount,floor\n" + plain;
         String ground = "2025-03-02,South,4,7.25,G\n";
 
-        assertThat(Reading.question(contract, start + ground.repeat(3) + plain).subject()).isEqualTo("floor");
-        assertThat(Reading.answered(contract, start + ground.repeat(3) + plain, 1).rejected()).isEqualTo(3);
+        assertThat(Reading.question(contract, start + ground.repeat(3) + plain).subject())
+                .isEqualTo("floor");
+        assertThat(Reading.answered(contract, start + ground.repeat(3) + plain, 1)
+                        .rejected())
+                .isEqualTo(3);
         assertThat(Reading.of(contract, start + ground + plain).rejected()).isEqualTo(1);
-        assertThat(Reading.of(contract, start + "2025-03-02,South,G,7.25,1\n".repeat(3) + plain).rejected()).isEqualTo(3);
+        assertThat(Reading.of(contract, start + "2025-03-02,South,G,7.25,1\n".repeat(3) + plain)
+                        .rejected())
+                .isEqualTo(3);
+    }
+
+    @Test
+    void followsRemarksWithoutAHeaderWhenTheTableGetsWider() throws IOException {
+        DatasetContract contract = series(Sales.COLUMNS
+                + ", {name: remark, logicalType: string, customProperties: [{property: landfall.position, value: 4}]}");
+
+        assertThat(Reading.of(contract, "Day,Shop,Pieces,Amount,\n2025-03-01,North,3,10.50,late\n")
+                        .rows())
+                .containsExactly("2025-03-01|North|3|10.50|late");
+    }
+
+    @Test
+    void takesEveryDashForAMissingNumber() throws IOException {
+        assertThat(Reading.of(SERIES, HEADER + "2025-03-04,East,‐,1\n" + BODY).rejected())
+                .isZero();
     }
 }

@@ -1,6 +1,7 @@
 package io.landfall.engine.layout.header;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.internal.columns.Growth;
@@ -74,6 +75,7 @@ public final class ColumnMatch {
     public List<Integer> settle(boolean hasSchema) throws UnreadableFileException {
         decisions.watcher().see(frame.names(), frame.below(), columnOfField);
         noteOtherSpellings();
+        followRemarks();
         boolean isOtherTable = !missing().isEmpty() && !unknown().isEmpty() && !findNewNames();
         List<Column> absent = missing().stream().map(contract.columns()::get).toList();
         List<Message> unknown = unknown().stream().map(this::called).toList();
@@ -86,6 +88,28 @@ public final class ColumnMatch {
         noteEqualHeaders();
         checkUnits();
         return unknown();
+    }
+
+    /** Remarks beside a table have no header, and move to the right when it gets a column. */
+    private void followRemarks() {
+        int last = columnOfField.length - 1;
+        List<Integer> remarks = missing().stream()
+                .filter(index -> isUnnamedText(contract.columns().get(index)))
+                .toList();
+        if (Growth.isAllowedBy(contract)
+                && remarks.size() == 1
+                && unknown().contains(last)
+                && frame.names().indexOf("") == last
+                && shape.kinds().get(last) == CellKind.TEXT
+                && !hasSingleAnswers()) {
+            columnOfField[last] = remarks.get(0);
+        }
+    }
+
+    private static boolean isUnnamedText(Column column) {
+        return column.position() > 1
+                && column.source().equals(column.name())
+                && column.type() instanceof ColumnType.Text;
     }
 
     /** False if this is another table, which release 1.0 sealed all the same. */
