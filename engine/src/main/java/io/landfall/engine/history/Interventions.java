@@ -108,13 +108,10 @@ final class Interventions {
         List<Version> overwritten = pending.at(path).stream()
                 .flatMap(version -> Succession.doubtedLosses(pending, version).stream())
                 .toList();
-        Set<String> lines = pending.at(path).stream()
-                .map(version -> version.decision().line())
-                .collect(Collectors.toSet());
+        Set<String> lines = linesAt(pending, path);
         for (Version version : pending.all(other -> other.status() != Status.ERASED
-                && (other.path().equals(path)
-                        || (other.status() != Status.ACCEPTED
-                                && lines.contains(other.decision().line()))))) {
+                && lines.contains(other.decision().line())
+                && (other.path().equals(path) || other.status() != Status.ACCEPTED))) {
             displacement.set(pending, version.id(), Status.WITHDRAWN, "");
         }
         for (Version version : overwritten) {
@@ -122,6 +119,29 @@ final class Interventions {
                 accept(pending, version);
             }
         }
+    }
+
+    /** Once the old name of a renamed file is used again, the earlier edits that stay there are not of that name's file. */
+    private static Set<String> linesAt(Pending pending, String path) {
+        Set<String> lines = pending.at(path).stream()
+                .map(version -> version.decision().line())
+                .collect(Collectors.toCollection(HashSet::new));
+        Set<String> moved = pending
+                .all(other -> isActive(other) && lines.contains(other.decision().line()))
+                .stream()
+                .map(version -> version.decision().line())
+                .collect(Collectors.toCollection(HashSet::new));
+        pending.at(path).stream()
+                .filter(Interventions::isActive)
+                .forEach(here -> moved.remove(here.decision().line()));
+        if (!moved.equals(lines)) {
+            lines.removeAll(moved);
+        }
+        return lines;
+    }
+
+    private static boolean isActive(Version version) {
+        return version.status() == Status.ACCEPTED || version.status() == Status.WAITING;
     }
 
     void undo(Pending pending, Change change) throws IOException, ImpossibleStepException {

@@ -38,6 +38,22 @@ class RemovedRowsTest {
         assertThat(data.counting()).containsExactly("1,2");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"series: additions", "reading: ask"})
+    void withdrawingAReusedNameSparesTheEarlierEditsOfTheRenamedFile(String contract, @TempDir Path root)
+            throws Exception {
+        SmallDataset data = new SmallDataset(root, "id,amount", contract);
+        data.put("a.csv", "1,1", "2,2");
+        data.put("a.csv", "1,1", "2,5");
+        data.delete("a.csv");
+        data.put("b.csv", "1,1", "2,5");
+        data.put("a.csv", "8,8", "9,9");
+        data.withdraw("a.csv");
+        data.put("b.csv", "1,1", "2,2");
+
+        assertThat(data.counting()).containsExactly("1,1", "2,2");
+    }
+
     @Test
     void expiredBytesAreKnownOnlyWhileTheFolderHasThem(@TempDir Path root) throws Exception {
         SmallDataset data = new SmallDataset(root, "id,amount", "series: additions");
