@@ -104,9 +104,13 @@ final class Admission {
                 .filter(answer -> answer == Answer.ADD || !open.repeatsOtherDate(rules))
                 .filter(answer -> answer == Answer.ADD
                         || answer == Answer.STORE
-                        || open.findings().stream()
-                                .noneMatch(finding -> finding.other().modified().isAfter(version.modified())
-                                        && rules.isLater(finding.other(), version)));
+                        || open.findings().stream().noneMatch(finding -> isOutdated(version, finding)));
+    }
+
+    private boolean isOutdated(Version version, Finding finding) {
+        Version other = finding.other();
+        return rules.corrects(other, version, finding.rows())
+                || (other.modified().isAfter(version.modified()) && rules.isLater(other, version));
     }
 
     private Case tryOut(Pending pending, String id) throws IOException {
@@ -156,6 +160,7 @@ final class Admission {
     private List<Finding> compare(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
         Map<String, Finding> found = new LinkedHashMap<>();
         Stream.of(
+                        overlaps.againstNames(pending, version, isNews),
                         overlaps.inTime(pending, version, isNews),
                         deliveries.unclear(pending, version, isNews),
                         repetitions.find(pending, version, isNews),

@@ -262,7 +262,12 @@ final class Doubts {
                         .mine()
                         .size(),
                 rows.compare(version, other, VersionRows.By.VALUES).mine().size());
-        displacement.put(fork, Links.add(fork.get(id), fork.get(other.id()), answer, shared));
+        // Corrected rows update their original, also if that came second.
+        if (answer == Answer.UPDATE && rules.corrects(other, version, shared)) {
+            displacement.put(fork, Links.add(fork.get(other.id()), fork.get(id), answer, shared));
+        } else {
+            displacement.put(fork, Links.add(fork.get(id), fork.get(other.id()), answer, shared));
+        }
     }
 
     /** Rows that were updated before are updated by this version too, so that they stay ended if the version in between goes. */

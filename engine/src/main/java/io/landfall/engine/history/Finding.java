@@ -40,6 +40,18 @@ record Finding(Doubt.Topic topic, Version other, long rows, Weight weight, Doubt
         return of(Doubt.Topic.UNCOMPARED, damaged, 0, Weight.AMBER, Doubt.Answer.STORE);
     }
 
+    /** Adds which of the two files is the corrected one, if their names show it. */
+    Finding withRevision(Rules rules, Version version) {
+        boolean isCopy = rules.corrects(version, other, rows);
+        if (!isCopy && !rules.corrects(other, version, rows)) {
+            return this;
+        }
+        Message both = isCopy
+                ? Message.of("doubt.corrects").with("reason", text)
+                : Message.of("doubt.corrected").with("reason", text);
+        return new Finding(topic, other, rows, weight, recommended, both);
+    }
+
     private static Message named(Version version) {
         return version.facts()
                 .span()

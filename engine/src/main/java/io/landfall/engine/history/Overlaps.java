@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -45,6 +47,45 @@ final class Overlaps {
             }
         }
         return found;
+    }
+
+    /** The versions of the same day with which the series would let an original count in place of its corrected copy. */
+    List<Finding> againstNames(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
+        List<Finding> found = new ArrayList<>();
+        for (Version other : rivals(pending, version)) {
+            boolean wins = rules.isLater(version, other);
+            Version winner = wins ? version : other;
+            Version loser = wins ? other : version;
+            if (rules.day(version).equals(rules.day(other))
+                    && isNews.test(other)
+                    && Links.between(version, other).isEmpty()
+                    && Revision.corrects(loser, winner)) {
+                long kept = succession.kept(loser, winner);
+                if (2 * kept > winner.stored().rows()) {
+                    found.add(
+                            Finding.of(Topic.OVERLAP, other, kept, Weight.WAITS, wins ? Answer.REFUSE : Answer.REPLACE)
+                                    .withRevision(rules, version));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** The versions that a new one may have displaced, or that displace it. */
+    private List<Version> rivals(Pending pending, Version version) throws IOException {
+        if (!rules.is(SeriesRules.Kind.OVERLAPPING)
+                || rules.isComplete()
+                || version.stored().file().wasCollected()) {
+            return displacement.neighbours(pending, version);
+        }
+        Set<String> ids = new TreeSet<>(pending.touched());
+        if (!pending.ended(version.id()).isEmpty()) {
+            displacement
+                    .suffered(pending, version)
+                    .forEach(loss -> ids.add(loss.winner().id()));
+        }
+        ids.remove(version.id());
+        return ids.stream().flatMap(id -> pending.accepted(id).stream()).toList();
     }
 
     /** The recommended answer, if the two need one. */

@@ -168,11 +168,12 @@ final class Repetitions {
                         >= Math.max(version.stored().rows(), other.stored().rows());
         return isDoubled || wasNoticed || (isUpdated(version, other) && !rules.displacesByTime())
                 ? Optional.of(Finding.of(
-                        Topic.REPEATS,
-                        other,
-                        count,
-                        wasNoticed ? rules.weightOfResemblance() : rules.weight(),
-                        recommend(version, other, shared)))
+                                Topic.REPEATS,
+                                other,
+                                count,
+                                wasNoticed ? rules.weightOfResemblance() : rules.weight(),
+                                recommend(version, other, shared))
+                        .withRevision(rules, version))
                 : Optional.empty();
     }
 
@@ -193,6 +194,12 @@ final class Repetitions {
         if (isApart && shared.equal().isEmpty() && shared.mine().size() > 1) {
             return Answer.ADD;
         }
+        if (rules.corrects(version, other, shared.mine().size())) {
+            return standsFor(version, other, shared.theirs()) ? Answer.REPLACE : Answer.UPDATE;
+        }
+        if (rules.corrects(other, version, shared.mine().size())) {
+            return standsFor(other, version, shared.mine()) ? Answer.REFUSE : Answer.UPDATE;
+        }
         boolean isWithin = span.flatMap(own -> other.facts().span().filter(old -> !old.covers(own)))
                 .isEmpty();
         boolean isOutdated = version.modified().isBefore(other.modified())
@@ -203,9 +210,16 @@ final class Repetitions {
                 || isOutdated) {
             return Answer.REFUSE;
         }
-        boolean leavesRows = span.flatMap(own -> other.facts().span().filter(old -> !own.covers(old)))
+        return standsFor(version, other, shared.theirs()) ? Answer.REPLACE : Answer.UPDATE;
+    }
+
+    /** Whether a version has most rows of another, and all of its time. */
+    private static boolean standsFor(Version version, Version other, RowSet repeated) {
+        boolean leavesRows = version.facts()
+                .span()
+                .flatMap(own -> other.facts().span().filter(old -> !own.covers(old)))
                 .isPresent();
-        return 2 * shared.theirs().size() > other.stored().rows() && !leavesRows ? Answer.REPLACE : Answer.UPDATE;
+        return 2 * repeated.size() > other.stored().rows() && !leavesRows;
     }
 
     private static boolean isMost(RowSet pairs, Version one, Version other) {

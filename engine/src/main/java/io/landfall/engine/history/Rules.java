@@ -142,6 +142,11 @@ public final class Rules {
         return order.compare(one, other) > 0;
     }
 
+    /** Whether one version is a corrected copy of another by their names, and by so many rows that they share. */
+    boolean corrects(Version one, Version other, long shared) {
+        return hasSeries() && 2 * shared > one.stored().rows() && Revision.corrects(one, other);
+    }
+
     /** Whether equal keys in two versions mean one row. A file of an unknown sender may be anyone's. */
     boolean shareKeys(Version one, Version other) {
         KeyScope scope = contract.series().map(SeriesRules::keyScope).orElse(KeyScope.DATASET);
