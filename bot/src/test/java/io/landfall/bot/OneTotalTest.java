@@ -125,8 +125,22 @@ class OneTotalTest {
     }
 
     @Test
-    void namesFilesThatWaitOrThatPostgresLacks() throws Exception {
+    void marksATotalThatLacksRejectedRowsUntilTheyAreCorrected() throws Exception {
         start("additions", "");
+        store("North", "2026-02-10T12:00", "", "('Tea', 7, 1)");
+        Version whole = store("South", "2026-02-10T12:00", "", "('Tea', 9, 1)");
+        change(flawed(whole, 3, false));
+        assertThat(List.of(overview(), totals("")))
+                .allSatisfy(page -> assertThat(page).contains("Lacks the rejected rows of: 2.csv."));
+
+        change(whole);
+        assertThat(overview() + totals("")).doesNotContain("Lacks");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "additions"})
+    void namesFilesThatWaitOrThatPostgresLacks(String series) throws Exception {
+        start(series, "");
         store("North", "2026-02-10T12:00", "", "('Tea', 7, 1)");
         store("South", "2026-02-10T12:00", "", "('Tea', 9, 1)");
         Version held = store("East", "2026-02-10T12:00", "", "('Tea', 700, 1)");
@@ -243,10 +257,23 @@ class OneTotalTest {
     }
 
     private static Version unusual(Version version) {
+        return flawed(version, 0, true);
+    }
+
+    private static Version flawed(Version version, long rejected, boolean unusual) {
         Version.Stored rows = version.stored();
         return version.with(
                 new Version.Stored(
-                        rows.file(), rows.unit(), rows.sha256(), "", "", "", rows.rows(), rows.sealedAt(), true),
+                        rows.file(),
+                        rows.unit(),
+                        rows.sha256(),
+                        "",
+                        "",
+                        "",
+                        rows.rows(),
+                        rejected,
+                        rows.sealedAt(),
+                        unusual),
                 version.facts());
     }
 

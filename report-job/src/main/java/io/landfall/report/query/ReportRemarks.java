@@ -51,6 +51,8 @@ final class ReportRemarks {
                 ? days
                 : new Days(source.extent().beginBefore().orElse(days.first()), days.last());
         return Stream.concat(remarks.on(days, List.of()).stream(), remarks.otherContracts(compared, columns).stream())
+                // A report counts its rejected rows among the omitted ones.
+                .filter(remark -> remark.kind() != Remark.Kind.REJECTED)
                 .toList();
     }
 

@@ -39,6 +39,7 @@ public record Version(
             String contract,
             String corrections,
             long rows,
+            long rejected,
             Instant sealedAt,
             boolean unusual) {
         /** Thousands of versions share these texts, and each process holds all versions. */
@@ -62,6 +63,7 @@ public record Version(
                     entry.contractSha256(),
                     corrections.map(KeptCompanion::sha256).orElse(""),
                     entry.rows().stored(),
+                    entry.rows().quarantined(),
                     entry.sealedAt(),
                     !Unusual.of(entry).isEmpty());
         }

@@ -9,6 +9,7 @@ public record Remark(Kind kind, Message text) {
     public enum Kind {
         AMBER,
         WAITING,
+        REJECTED,
         /** A file counts, but the target that was added up lacks it. */
         LACKING,
         OTHER_CONTRACT,

@@ -36,6 +36,7 @@ public record TotalRemarks(
         return Stream.of(
                         amber(days),
                         waiting(days),
+                        rejected(taken),
                         lacking(taken),
                         otherContracts(days, columns),
                         absent(taken),
@@ -83,6 +84,15 @@ public record TotalRemarks(
                         .flatMap(doubt -> doubt.options().stream())
                         .flatMap(option -> option.effect().slices().stream())
                         .anyMatch(slice -> slice.span().isPresent() && days.mayHave(slice.span()));
+    }
+
+    private static Optional<Remark> rejected(List<Version> taken) {
+        return names(taken.stream()
+                        .filter(version -> version.stored().rejected() > 0)
+                        .map(Version::name))
+                .map(names -> new Remark(
+                        Remark.Kind.REJECTED,
+                        Message.of("totals.lacks-rejected").with("files", names)));
     }
 
     private Optional<Remark> lacking(List<Version> taken) {

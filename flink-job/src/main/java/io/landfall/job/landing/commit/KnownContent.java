@@ -103,6 +103,7 @@ public final class KnownContent {
                         own.contract(),
                         own.corrections(),
                         own.rows(),
+                        own.rejected(),
                         own.sealedAt(),
                         own.unusual()),
                 version.facts());
