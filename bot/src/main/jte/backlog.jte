@@ -10,8 +10,10 @@
   </label>
   <small>
     <span>${texts.get("digest.rows", files.rowsStored(), files.rowsRejected())}</span>
-    @if(files.attention() > 0)
-      <a href="/?show=attention&amp;dataset=${files.dataset()}">${texts.get("digest.attention", files.attention())}</a>
+    <%-- Files that waited for the contract count as needing attention until they are taken. --%>
+    !{long attention = files.attention() - files.waiting();}
+    @if(attention > 0)
+      <a href="/?show=attention&amp;dataset=${files.dataset()}">${texts.get("digest.attention", attention)}</a>
     @endif
   </small>
 </div>

@@ -4,10 +4,12 @@
 @import io.landfall.bot.file.FileGroup
 @import io.landfall.bot.file.page.FileList
 @import io.landfall.bot.file.FileView
+@import io.landfall.bot.file.ShownState
 @import io.landfall.bot.file.Verdict
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.event.EventData.Dataset
 @import io.landfall.contract.layout.Layout
+@import java.util.Collections
 @import java.util.List
 @import java.util.Map
 @param Texts texts
@@ -47,6 +49,10 @@
   </section>
   @for(DigestFiles backlog : backlogs)
     @template.backlog(texts = texts, files = backlog, title = datasets.title(backlog.dataset()))
+  @endfor
+  !{List<String> proposed = files.stream().filter(file -> file.state() == ShownState.PROPOSED).map(file -> file.file().dataset()).toList();}
+  @for(String dataset : proposed.stream().distinct().filter(each -> Collections.frequency(proposed, each) > 1).toList())
+    <p class="message senders" data-key="proposal ${dataset}"><a href="/datasets/${dataset}">${texts.get("proposal.one-for-all", dataset)}</a></p>
   @endfor
   @if(asking > 0)
     <p class="message"><a href="/questions">${texts.get("questions.waiting", asking)}</a></p>

@@ -57,13 +57,14 @@ public final class Attention implements OwnCommands.Handler {
     }
 
     /** How many files that a person sees wait for an answer and were not dismissed. */
-    public static long asking(Transaction transaction, Person person) {
+    public static long asking(Transaction transaction, Person person, String datasetOrAll) {
         return transaction
                 .first(
-                        "select count(*) from asking_file join landed_file using (file_key) where dismissed_in is distinct from stage and (? or dataset = any(?))",
+                        "select count(*) from asking_file join landed_file using (file_key) where dismissed_in is distinct from stage and (? or dataset = any(?)) and ? in ('', dataset)",
                         row -> row.getLong(1),
                         person.seesAll(),
-                        person.datasets().toArray(String[]::new))
+                        person.datasets().toArray(String[]::new),
+                        datasetOrAll)
                 .orElseThrow();
     }
 

@@ -2,8 +2,10 @@
 // The page works without this script, but for uploads and buttons that change something.
 
 const notice = document.getElementById("notice");
+let noticeTimer;
 
 function tell(text, bad) {
+  clearTimeout(noticeTimer);
   notice.textContent = text;
   notice.className = bad ? "bad" : "";
   notice.hidden = !text;
@@ -305,6 +307,8 @@ async function sendFiles(files, address, sender, texts) {
     }
   }
   tell(sent ? texts.sent : "");
+  // It would cover the files that it announces.
+  noticeTimer = setTimeout(() => tell(""), 10_000);
 }
 
 /** A sender is chosen for one upload only: the next file is mostly another one's. */

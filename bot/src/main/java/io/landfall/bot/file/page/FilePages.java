@@ -143,7 +143,7 @@ public final class FilePages implements WebFeature {
                         "list",
                         new FileList(group, dataset, from, page.size() > PAGE ? from + PAGE : 0),
                         "asking",
-                        database.inTransaction(transaction -> Attention.asking(transaction, person)),
+                        database.inTransaction(transaction -> Attention.asking(transaction, person, dataset)),
                         "backlogs",
                         database.inTransaction(transaction -> DigestFiles.inProgress(
                                 transaction, name -> person.sees(name) && (dataset.isEmpty() || dataset.equals(name)))),
