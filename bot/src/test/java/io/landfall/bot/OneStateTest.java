@@ -27,9 +27,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Page, chat and receipts follow the state of a dataset. The events here report only arrivals. */
 class OneStateTest {
+    private static final String SERIES = "  - {property: landfall.series, value: additions}\n";
+
+    private String contract = Offices.CONTRACT;
+
     @TempDir
     private Path folder;
 
@@ -38,10 +44,18 @@ class OneStateTest {
 
     @BeforeEach
     void starts() throws Exception {
-        offices = new Offices(folder, Offices.CONTRACT);
+        offices = new Offices(folder, contract);
         offices.look();
         offices.sql("insert into subscription values (?, '*') on conflict do nothing", LoneBot.CHAT);
         files = new ScriptedFiles(offices);
+    }
+
+    private void use(String series) throws Exception {
+        if (!series.isEmpty()) {
+            contract += series;
+            stops();
+            starts();
+        }
     }
 
     @AfterEach
@@ -72,8 +86,10 @@ class OneStateTest {
         assertThat(receipts()).isEqualTo(mails);
     }
 
-    @Test
-    void takesTheRowsOfRelease11WithoutAMessageAndCorrectsThemByTheLedger() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"", SERIES})
+    void takesTheRowsOfRelease11WithoutAMessageAndCorrectsThemByTheLedger(String series) throws Exception {
+        use(series);
         files.stored("a.csv", "North", 3);
         files.stored("b.csv", "North", 20);
         chat();
@@ -136,10 +152,14 @@ class OneStateTest {
                 .startsWith("1001 send");
     }
 
-    @Test
-    void showsEachStateWithItsAction() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"", SERIES})
+    void showsEachStateWithItsAction(String series) throws Exception {
+        use(series);
         inEveryState();
 
+        assertThat(get("/?dataset=" + Offices.DATASET)).contains("href=\"/questions\"");
+        assertThat(get("/?dataset=other")).doesNotContain("href=\"/questions\"");
         assertThat(row("gone.csv")).contains("stored", "No longer in the folder", "Withdraw");
         assertThat(row("copy.csv")).contains("known already", "Same content as gone.csv");
         assertThat(row("old name.csv")).contains("renamed", "Its new name is new name.csv");

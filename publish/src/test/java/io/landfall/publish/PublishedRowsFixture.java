@@ -214,7 +214,10 @@ public abstract class PublishedRowsFixture {
     }
 
     protected final void publish(int number, String rules, String columns) throws Exception {
-        byte[] contract = contract(rules, columns);
+        apply(number, contract(rules, columns));
+    }
+
+    protected final void apply(int number, byte[] contract) throws Exception {
         String name = "contract-" + number;
         for (Map.Entry<String, byte[]> file : Map.of(
                         Layout.contract("wells-north", name),

@@ -17,6 +17,7 @@ import io.landfall.publish.PublishedRowsFixture;
 import io.landfall.publish.folder.FolderTarget;
 import io.landfall.publish.postgres.PostgresTarget;
 import io.landfall.publish.targets.Target;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A file that a target refuses is set aside alone. */
 class RefusedFilesTest extends PublishedRowsFixture {
@@ -122,8 +124,15 @@ class RefusedFilesTest extends PublishedRowsFixture {
         assertThat(read(ROWS)).containsExactly("-1", "2");
     }
 
-    @Test
-    void notesTheGapOfAVersionUntilItIsClosed() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{property: landfall.series, value: additions}, "})
+    void notesTheGapOfAVersionUntilItIsClosed(String series) throws Exception {
+        String yaml =
+                new String(contract("{database: true}", "{name: n, logicalType: integer}"), StandardCharsets.UTF_8);
+        apply(
+                1,
+                yaml.replace("customProperties: [", "customProperties: [" + series)
+                        .getBytes(StandardCharsets.UTF_8));
         forbidNegativeNumbers();
         add(file("b.csv", 1), "-1 AS n");
         problems();
