@@ -12,13 +12,16 @@ import io.landfall.contract.reading.Lines;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
+import io.landfall.engine.layout.decision.Surroundings;
 import io.landfall.engine.layout.header.ColumnPresence;
+import io.landfall.engine.layout.spelling.PathOrder;
 import io.landfall.engine.manifest.Header;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.BatchPool;
 import io.landfall.engine.parsing.LocalRows;
 import io.landfall.engine.validation.RowScreen;
+import io.landfall.engine.validation.TypedBatch;
 import io.landfall.engine.validation.Validation;
 import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.Original;
@@ -59,7 +62,11 @@ final class DeclaredFit {
 
     /** The inspection with its layout; empty if one must be searched. */
     static Optional<Inspection> check(
-            DatasetContract contract, Original original, DeclaredContent content, Inspection declared)
+            DatasetContract contract,
+            Original original,
+            DeclaredContent content,
+            Inspection declared,
+            Surroundings around)
             throws IOException {
         Optional<Table> table =
                 declared.entries().size() > 1 || !contract.reading().open().isEmpty()
@@ -87,7 +94,9 @@ final class DeclaredFit {
             fit = new DeclaredFit(contract, file.textCharset());
         }
         try {
-            return fit.holds(file, original) ? Optional.of(laidOut) : Optional.empty();
+            return fit.holds(file, original, new PathOrder(contract, around.named()))
+                    ? Optional.of(laidOut)
+                    : Optional.empty();
         } catch (UnreadableFileException e) {
             return Optional.empty(); // without its DOS end mark, a text is shorter than declared
         } finally {
@@ -110,7 +119,7 @@ final class DeclaredFit {
                 .toList();
     }
 
-    private boolean holds(LandedFile file, Original original) throws IOException {
+    private boolean holds(LandedFile file, Original original, PathOrder path) throws IOException {
         RecordRange last = file.ranges().get(file.ranges().size() - 1);
         boolean isText = contract.format() == FileFormat.CSV;
         // A header in ASCII does not prove a charset of one byte a character.
@@ -120,7 +129,10 @@ final class DeclaredFit {
         boolean[] holds = {true};
         screen.begin(last.firstRow() + last.rows() - 1);
         LocalRows.readWhile(file, contract, original, pool, batch -> {
-            holds[0] = (isCharsetProven || batch.isAscii()) && screen.isPlain(batch, validation.validate(batch));
+            TypedBatch typed = validation.validate(batch);
+            holds[0] = (isCharsetProven || batch.isAscii())
+                    && screen.isPlain(batch, typed)
+                    && !path.contradicts(batch, typed);
             return holds[0] && (isText || batch.firstRow() < MAX_RECORDS);
         });
         return holds[0];

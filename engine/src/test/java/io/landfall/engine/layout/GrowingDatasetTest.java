@@ -93,6 +93,29 @@ class GrowingDatasetTest {
                 .hasMessageContaining("6/2/2025");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "sales 2025-06.csv,true",
+        "2025-06-07/sales.csv,true",
+        "sales 2025.csv,false",
+        "2025-02.csv,false",
+        "sales.csv,false"
+    })
+    void asksIfThePathContradictsTheDeclaredOrder(String path, boolean asks) throws IOException {
+        DatasetContract contract =
+                series(Sales.COLUMNS.replace("date}", "date, logicalTypeOptions: {format: dd/MM/yyyy}}"));
+        String text = HEADER + "06/06/2025,North,1,2\n06/02/2025,South,5,7\n";
+        Surroundings around = new Surroundings(NamedPeriod.containing(contract, path), Map::of);
+        if (asks) {
+            assertThatThrownBy(() -> inspect(contract, text, around))
+                    .hasMessageContainingAll("2025-02-06 in the usual order", "2025-06-02 by the name");
+        } else {
+            assertThat(Reading.of(contract, Reading.utf8(text), Long.MAX_VALUE, inspect(contract, text, around))
+                            .rows())
+                    .endsWith("2025-02-06|South|5|7.00");
+        }
+    }
+
     @Test
     void learnsAnOrderThatAFileProves() throws IOException {
         assertThat(growth(SERIES, HEADER + "06/23/2025,North,1,2\n")).containsExactly("day yyyy-MM-dd | M/d/yyyy");

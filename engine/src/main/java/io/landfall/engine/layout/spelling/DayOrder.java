@@ -1,5 +1,6 @@
 package io.landfall.engine.layout.spelling;
 
+import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -39,6 +41,15 @@ public final class DayOrder {
                 .forEach(ofFile::addAll);
         this.scope = scope;
         this.decisions = decisions;
+    }
+
+    /** The order in the first of some declared formats that is wanted, and has day and month as numbers in front. */
+    static Optional<DateOrder> ofFormats(String formats, Predicate<String> isWanted) {
+        return Stream.of(formats.split(Pattern.quote(ColumnType.OR), -1))
+                .filter(one -> !one.startsWith("yyyy") && !one.contains("MMM"))
+                .filter(isWanted)
+                .findFirst()
+                .flatMap(DayOrder::ofFormat);
     }
 
     /** The order in a declared format. */
@@ -103,6 +114,37 @@ public final class DayOrder {
         return Optional.of(DateOrder.valueOf(decisions.decide(
                 question,
                 expected.filter(orders::contains).orElse(orders.get(0)).name())));
+    }
+
+    /** Asks if the file's path shows another order than the one that was found, unless the file itself proves that one. */
+    DateOrder against(DateOrder ofPath, DateOrder found, TimeEvidence column, String header)
+            throws UnreadableFileException {
+        List<DateOrder> orders = List.of(ofPath, found);
+        Optional<Map.Entry<WrittenDate, String>> example = column.ambiguous(orders);
+        if (example.isEmpty()
+                || column.hasDots()
+                || column.misfits(ofPath) > 0
+                || ofFile.contains(found)
+                || inHeader(header).isPresent()) {
+            return found;
+        }
+        Question usual = question(header, example.get(), orders);
+        WrittenDate date = example.get().getKey();
+        // With a scope of its own, a lasting answer holds only for files whose paths show the same.
+        return DateOrder.valueOf(decisions.decide(new Question(
+                usual.kind(),
+                "",
+                scope + "-path-" + ofPath.name().toLowerCase(Locale.ROOT),
+                Message.of("question.date-order.path")
+                        .with("column", Decisions.shown(header))
+                        .with("example", example.get().getValue())
+                        .with(
+                                "usual",
+                                date.day(found, WrittenTime.ANY_FIRST_YEAR).orElseThrow())
+                        .with(
+                                "named",
+                                date.day(ofPath, WrittenTime.ANY_FIRST_YEAR).orElseThrow()),
+                usual.choices())));
     }
 
     private static Optional<DateOrder> inHeader(String header) {

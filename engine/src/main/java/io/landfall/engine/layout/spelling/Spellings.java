@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -225,14 +224,10 @@ public final class Spellings {
         if (!evidence.hasOthers() && evidence.missing.isEmpty() && decisions.neverWaits()) {
             return Optional.empty();
         }
-        Optional<DateOrder> declared = Stream.of(format.split(Pattern.quote(ColumnType.OR), -1))
-                .filter(one -> !one.startsWith("yyyy") && !one.contains("MMM"))
-                .filter(one ->
-                        evidence.declaresOrder() || (Growth.isAllowedBy(contract) && evidence.times.hasShapeOf(one)))
-                .findFirst()
-                .flatMap(DayOrder::ofFormat);
-        Optional<DateOrder> order =
-                orders.of(evidence.times, column.source(), declared.filter(any -> holds(Question.Kind.DATE_ORDER)));
+        Optional<DateOrder> declared = DayOrder.ofFormats(
+                format,
+                one -> evidence.declaresOrder() || (Growth.isAllowedBy(contract) && evidence.times.hasShapeOf(one)));
+        Optional<DateOrder> order = order(evidence, orders, declared.filter(any -> holds(Question.Kind.DATE_ORDER)));
         growing.ofTimes(evidence, order);
         boolean isReordered = declared.isPresent() && !order.equals(declared);
         if (!evidence.hasOthers() && evidence.missing.isEmpty() && !isReordered) {
@@ -259,6 +254,19 @@ public final class Spellings {
                 "",
                 List.copyOf(evidence.missing),
                 evidence.hasSerials() ? List.of(Trait.SERIAL_DATES) : List.of()));
+    }
+
+    private Optional<DateOrder> order(ColumnEvidence evidence, DayOrder orders, Optional<DateOrder> declared)
+            throws UnreadableFileException {
+        String header = evidence.column.source();
+        Optional<DateOrder> found = orders.of(evidence.times, header, declared);
+        Optional<DateOrder> ofPath = PathOrder.column(contract)
+                .map(time -> fields.get(contract.indexOf(time.name())))
+                .flatMap(dating ->
+                        PathOrder.of(dating.times, decisions.surroundings().named()));
+        return found.isPresent() && ofPath.isPresent()
+                ? Optional.of(orders.against(ofPath.get(), found.get(), evidence.times, header))
+                : found;
     }
 
     /** Date cells are passed on in ISO 8601, unless a rule of the column is about their text, or its format is at least as exact. */

@@ -1,0 +1,86 @@
+package io.landfall.engine.layout.spelling;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.reading.Spelling.DateOrder;
+import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.engine.validation.TypedBatch;
+import io.landfall.engine.value.TimeTypes;
+import io.landfall.engine.value.WrittenDate;
+import io.landfall.engine.value.WrittenTime;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** What the date in a file's path says about the order of day and month. Only the column that dates a row must agree with a path. */
+public final class PathOrder {
+    private static final List<DateOrder> ORDERS = List.of(DateOrder.DMY, DateOrder.MDY);
+    private static final int DATE_LENGTH = 10;
+
+    private final Predicate<LocalDate> named;
+    private final int column;
+    private final Optional<DateOrder> declared;
+    private boolean isSettled;
+    private String previous = "";
+
+    /** Screens the rows of one file that is written as declared. */
+    public PathOrder(DatasetContract contract, Predicate<LocalDate> named) {
+        this.named = named;
+        this.column =
+                column(contract).map(time -> contract.indexOf(time.name())).orElse(-1);
+        this.declared =
+                column(contract).flatMap(time -> DayOrder.ofFormats(TimeTypes.format(time.type()), any -> true));
+        this.isSettled = declared.isEmpty();
+    }
+
+    static Optional<Column> column(DatasetContract contract) {
+        return contract.columns().stream()
+                .filter(each -> Growth.isAllowedBy(contract) && CellKind.of(each.type()) == CellKind.TIME)
+                .filter(each ->
+                        contract.overview().time().map(each.name()::equals).orElse(true))
+                .findFirst()
+                .filter(contract.reading()::hasField);
+    }
+
+    /** The only order that puts all dates into the period of the path. Dots mean the day first, whatever the path is. */
+    static Optional<DateOrder> of(TimeEvidence dates, Predicate<LocalDate> named) {
+        return dates.hasDots() ? Optional.empty() : dates.orderWithin(ORDERS, named);
+    }
+
+    /** Whether a date fits the path only in the other order. It mostly reads one row of a file. */
+    public boolean contradicts(SliceBatch batch, TypedBatch typed) {
+        for (int n = 0; !isSettled && batch.context().present()[column] && n < typed.selected(); n++) {
+            int row = typed.selectedRow(n);
+            if (!typed.column(column).isMissing(row)) {
+                long slice = batch.slices(column)[row];
+                if (contradicts(new String(
+                        batch.data(),
+                        SliceBatch.start(slice),
+                        SliceBatch.length(slice),
+                        StandardCharsets.ISO_8859_1))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean contradicts(String text) {
+        if (text.equals(previous) || text.regionMatches(0, previous, 0, DATE_LENGTH)) {
+            return false;
+        }
+        previous = text;
+        Optional<WrittenDate> date = WrittenTime.of(text).flatMap(WrittenTime::date);
+        List<DateOrder> fitting = ORDERS.stream()
+                .filter(order -> date.flatMap(written -> written.day(order, WrittenTime.ANY_FIRST_YEAR))
+                        .filter(named)
+                        .isPresent())
+                .toList();
+        isSettled = fitting.size() < ORDERS.size();
+        return fitting.size() == 1 && !declared.equals(Optional.of(fitting.get(0)));
+    }
+}
