@@ -82,6 +82,20 @@ class PeriodReportsTest {
     }
 
     @Test
+    void aBacklogRevisesTheNewestThreeReportsWhoseRowsItChanges() throws Exception {
+        for (String month : List.of("2025-01", "2025-02", "2025-03", "2025-04", "2025-05")) {
+            store(month + ".csv", month);
+            after(60);
+        }
+        store("late.csv", "2025-01", "2025-02", "2025-03", "2025-04");
+        store("later.csv", "2025-06", "2025-07", "2025-08", "2025-09");
+
+        assertThat(after(60).stream().skip(5))
+                .containsExactlyInAnyOrder(
+                        "2025-02-01 2025-02-28 2", "2025-03-01 2025-03-31 2", "2025-04-01 2025-04-30 2", "all");
+    }
+
+    @Test
     void aFirstFileOfSeveralMonthsAndRowsWithoutDatesGetOneReport() throws Exception {
         store("first.csv", "2026-01", "2026-02");
         assertThat(after(3)).containsExactly("all");

@@ -21,9 +21,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Asks for the reports that contracts want at certain times. */
 final class AutomaticReports {
@@ -93,14 +97,12 @@ final class AutomaticReports {
 
     /** Asks for the next revision of the report of a period, or of all days. */
     void period(Transaction transaction, DatasetContract contract, Days days, Instant now) {
-        String prefix = periodPrefix(contract)
-                + FileRef.idOf(contract.dataset(), days.first() + "/" + days.last())
-                        .substring(0, 8) + "-";
+        String prefix = periodPrefix(contract, days);
         Map<String, String> arguments = new TreeMap<>(
                 days.equals(Days.ALL)
                         ? Map.of(DATASET, contract.dataset())
                         : days(contract, days.first(), days.last()));
-        long earlier = asked(transaction, prefix);
+        long earlier = asked(transaction, prefix).size();
         if (earlier > 0) {
             arguments.put(Argument.REVISION.key(), Long.toString(earlier + 1));
         }
@@ -108,21 +110,33 @@ final class AutomaticReports {
     }
 
     boolean hasAskedForPeriods(Transaction transaction, DatasetContract contract) {
-        return asked(transaction, periodPrefix(contract)) > 0;
+        return !asked(transaction, periodPrefix(contract)).isEmpty();
+    }
+
+    /** The periods that have a report, or may yet get one. */
+    Predicate<Days> reportedPeriods(Transaction transaction, DatasetContract contract) {
+        Set<String> prefixes = asked(transaction, periodPrefix(contract)).stream()
+                .map(id -> id.substring(0, id.lastIndexOf('-') + 1))
+                .collect(Collectors.toSet());
+        return days -> prefixes.contains(periodPrefix(contract, days));
+    }
+
+    private static String periodPrefix(DatasetContract contract, Days days) {
+        return periodPrefix(contract)
+                + FileRef.idOf(contract.dataset(), days.first() + "/" + days.last())
+                        .substring(0, 8) + "-";
     }
 
     private static String periodPrefix(DatasetContract contract) {
         return PeriodCommands.PREFIX + FileRef.idOf(contract.dataset(), "").substring(0, 8);
     }
 
-    /** How many commands with such an id have given a report, or may yet. */
-    private static long asked(Transaction transaction, String prefix) {
-        return transaction
-                .first(
-                        "select count(*) from command_record where starts_with(command_id, ?) and coalesce(outcome, 'DONE') = 'DONE'",
-                        row -> row.getLong(1),
-                        prefix)
-                .orElseThrow();
+    /** The commands with such an id that have given a report, or may yet. */
+    private static List<String> asked(Transaction transaction, String prefix) {
+        return transaction.query(
+                "select command_id from command_record where starts_with(command_id, ?) and coalesce(outcome, 'DONE') = 'DONE'",
+                row -> row.getString(1),
+                prefix);
     }
 
     /** Has reports made again of which a file changed, as soon as no changed file of the dataset is on its way. */

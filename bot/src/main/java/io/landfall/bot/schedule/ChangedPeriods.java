@@ -12,8 +12,11 @@ import io.landfall.contract.schedule.DeliveryRules;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Collects the periods that some changes touch, and decides which reports show them. */
 final class ChangedPeriods {
@@ -23,7 +26,7 @@ final class ChangedPeriods {
     private final TotalRules rules;
     private final DeliveryRules calendar;
     private final boolean hasDates;
-    private final Set<Days> periods = new TreeSet<>(Comparator.comparing(Days::first));
+    private final NavigableSet<Days> periods = new TreeSet<>(Comparator.comparing(Days::first));
     private boolean hasUndatedRows;
 
     ChangedPeriods(DatasetContract contract) {
@@ -50,7 +53,7 @@ final class ChangedPeriods {
                 continue;
             }
             LocalDate day = slice.span().get().first().toLocalDate();
-            while (!day.isAfter(slice.span().get().last().toLocalDate()) && !isBacklog()) {
+            while (!day.isAfter(slice.span().get().last().toLocalDate())) {
                 Delivery period = calendar.on(day);
                 periods.add(new Days(period.from(), period.to()));
                 day = period.to().plusDays(1);
@@ -58,7 +61,7 @@ final class ChangedPeriods {
         }
     }
 
-    /** Whether further changes can't alter the result. */
+    /** Whether there are too many periods to report each. */
     boolean isBacklog() {
         return periods.size() > MAX_PERIODS;
     }
@@ -67,12 +70,20 @@ final class ChangedPeriods {
      * The days of the reports to make, without those that have no rows left.
      *
      * @param isFirst whether these are the dataset's first changes, which get one report in any case
+     * @param isReported whether a period has a report; a backlog revises the newest of these
      */
-    List<Days> reports(DatasetState state, boolean isFirst) {
+    List<Days> reports(DatasetState state, boolean isFirst, Predicate<Days> isReported) {
         boolean isWhole = isBacklog() || (isFirst && periods.size() > 1) || (hasUndatedRows && periods.isEmpty());
-        return (isWhole ? Set.of(Days.ALL) : periods)
-                .stream()
-                        .filter(days -> !rules.taken(state.counting(), days).isEmpty())
-                        .toList();
+        Predicate<Days> hasRows = days -> !rules.taken(state.counting(), days).isEmpty();
+        if (!isWhole) {
+            return periods.stream().filter(hasRows).toList();
+        }
+        return Stream.concat(
+                        periods.descendingSet().stream()
+                                .filter(isReported)
+                                .filter(hasRows)
+                                .limit(MAX_PERIODS),
+                        Stream.of(Days.ALL).filter(hasRows))
+                .toList();
     }
 }

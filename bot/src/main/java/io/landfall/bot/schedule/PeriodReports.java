@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -143,12 +144,14 @@ public final class PeriodReports {
                 .orElse(0);
         ChangedPeriods periods = new ChangedPeriods(contract);
         History history = new History(hdfs, dataset);
-        for (long number = newest; number > reported && !periods.isBacklog(); number--) {
+        boolean isFirst = !database.inTransaction(transaction -> reports.hasAskedForPeriods(transaction, contract));
+        for (long number = newest; number > reported && !(isFirst && periods.isBacklog()); number--) {
             history.change(number).ifPresent(periods::add);
         }
-        boolean isFirst = !database.inTransaction(transaction -> reports.hasAskedForPeriods(transaction, contract));
+        Predicate<Days> isReported =
+                database.inTransaction(transaction -> reports.reportedPeriods(transaction, contract));
         List<Days> due = histories
-                .read(dataset, state -> periods.reports(state, isFirst))
+                .read(dataset, state -> periods.reports(state, isFirst, isReported))
                 .orElseThrow();
         database.change(transaction -> {
             keep(transaction, prefix, newest, now);
