@@ -112,7 +112,7 @@ public final class Comparison {
                 news.add(finding);
             }
         }
-        if (news.stream().anyMatch(finding -> change.lastsFor(finding) > 0)) {
+        if (news.stream().anyMatch(change::lasts)) {
             remarks.add(Message.of("comparison.lasts"));
         }
         return news;

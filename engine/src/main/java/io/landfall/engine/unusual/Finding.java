@@ -8,9 +8,14 @@ import java.util.function.ToDoubleFunction;
  * One way in which a file differs from its usual neighbours.
  *
  * @param isSharedBy whether another file differs from them in the same way
+ * @param mayBeCut whether it lacks rows or days that its neighbours steadily have
  */
-record Finding(Message reason, Predicate<Profile> isSharedBy) {
+record Finding(Message reason, Predicate<Profile> isSharedBy, boolean mayBeCut) {
     private static final double MIN_SHARED_PART = 0.7;
+
+    Finding(Message reason, Predicate<Profile> isSharedBy) {
+        this(reason, isSharedBy, false);
+    }
 
     /**
      * A finding that other files share if they go most of the way from the usual figure to the file's.
@@ -20,6 +25,10 @@ record Finding(Message reason, Predicate<Profile> isSharedBy) {
     static Finding of(Message reason, Profile file, ToDoubleFunction<Profile> figure, double usual) {
         double difference = figure.applyAsDouble(file) - usual;
         return new Finding(reason, other -> (figure.applyAsDouble(other) - usual) / difference >= MIN_SHARED_PART);
+    }
+
+    Finding cutIf(boolean isShort) {
+        return new Finding(reason, isSharedBy, isShort);
     }
 
     /** Equal for reasons of one check and column. */

@@ -130,12 +130,13 @@ final class PeriodCheck {
                 .with("usual", usual)
                 .with("files", Comparison.among(file, known));
         return Optional.of(Finding.of(
-                reason,
-                file,
-                other -> other.of(column).hasDays()
-                        ? Math.log((double) other.of(column).days())
-                        : Double.NaN,
-                Math.log((double) usual)));
+                        reason,
+                        file,
+                        other -> other.of(column).hasDays()
+                                ? Math.log((double) other.of(column).days())
+                                : Double.NaN,
+                        Math.log((double) usual))
+                .cutIf(isShort));
     }
 
     private static Message period(ColumnFigures days) {

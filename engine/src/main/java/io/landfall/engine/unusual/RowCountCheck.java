@@ -82,13 +82,14 @@ final class RowCountCheck {
         return !isLow || isChance
                 ? Optional.empty()
                 : Optional.of(Finding.of(
-                        Message.of("unusual.few-rows")
-                                .with("rows", rows)
-                                .with("usual", Math.round(expected))
-                                .with("files", Comparison.among(file, peers)),
-                        file,
-                        RowCountCheck::log,
-                        forecast.logRows()));
+                                Message.of("unusual.few-rows")
+                                        .with("rows", rows)
+                                        .with("usual", Math.round(expected))
+                                        .with("files", Comparison.among(file, peers)),
+                                file,
+                                RowCountCheck::log,
+                                forecast.logRows())
+                        .cutIf((double) max < DOUBLED_FACTOR * (double) min));
     }
 
     private static Forecast forecast(Profile file, List<Profile> peers, Optional<Column> time) {

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -183,6 +184,25 @@ class ArchiveTest {
                         .toList());
 
         assertThat(doubted()).hasSizeLessThanOrEqualTo(arrival == Arrival.TOGETHER ? 0 : 3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TOGETHER,22,25", "TOGETHER,21,22", "TOGETHER,21,30", "OLDEST_FIRST,22,25", "NEWEST_FIRST,22,25"})
+    void threeCutFilesNearEachOtherAreThreeWarnings(Arrival arrival, int second, int third) {
+        List<Integer> cut = List.of(20, second, third);
+        send(arrival, months(month -> named(month, rows(month, 84, 100).subList(0, cut.contains(month) ? 30 : 84))));
+
+        assertThat(doubted())
+                .containsExactlyInAnyOrderElementsOf(cut.stream()
+                        .map(month -> FIRST.plusMonths(month) + ".csv")
+                        .toList());
+    }
+
+    @Test
+    void aQuietMonthOfEachYearIsAHabit() {
+        send(Arrival.TOGETHER, months(month -> named(month, rows(month, month % 12 == 7 ? 28 : 84, 100))));
+
+        assertThat(doubted()).isEmpty();
     }
 
     @Test
