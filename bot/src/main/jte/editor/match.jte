@@ -24,7 +24,7 @@
         <tbody>
           @for(Column column : match.found())
             !{boolean isKnown = match.known().containsKey(column.name());}
-            !{String chosen = isKnown ? match.known().get(column.name()) : match.guess(column);}
+            !{String chosen = isKnown ? match.known().get(column.name()) : match.likely().getOrDefault(column.name(), "");}
             <tr class="${isKnown ? "" : "open"}">
               <td><bdi>${column.source()}</bdi><small>${match.inFile(column, texts)}</small></td>
               <td>

@@ -200,7 +200,8 @@ final class EditorInTheBrowserTest {
                         "harvest",
                         editor(HARVEST).contract().sha256(),
                         editor(FARM).contract().sha256()),
-                new ColumnMatches(Map.of("day", "day"), Optional.of(stored)));
+                new ColumnMatches(
+                        Map.of("day", "day"), Optional.of(stored), Map.of("weight", "tons", "remark", "note")));
 
         open(language, "/datasets/farm/match?into=harvest");
         assertThat(browser.await("tr.open").getText()).contains("38", "41");

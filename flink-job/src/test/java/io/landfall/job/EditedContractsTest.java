@@ -11,6 +11,7 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.store.ColumnMatches;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.hdfs.Hdfs;
@@ -123,6 +124,26 @@ class EditedContractsTest {
         assertThat(FileHints.unknownColumns(send("herbs", "b.csv", "item,kilos,Clerk,shelf\ndill,3,y,z\n")
                         .codedNotes()))
                 .containsExactly("shelf");
+    }
+
+    @Test
+    void proposesOnlyLikelyRenamesForTheColumnsOfAProposal() throws Exception {
+        propose("mill.csv", "Client,Quantity,Import\nAlder,3,4\nBirch,5,6\n", "mill");
+        ask("accept", "mill", Map.of());
+        job.closed("mill", "mill.csv", 1);
+        propose("barn.csv", "Export,Qty,Buyer\n1,2,Birch\n7,8,Alder\n", "barn");
+        ask("match", "mill", Map.of("proposal", "barn"));
+
+        String proposed = Json.read(hdfs.read(Layout.draft("barn")).orElseThrow(), ProposedContract.class)
+                .contract()
+                .sha256();
+        byte[] matches = hdfs.read(Layout.matches("mill", inForce("mill").sha256(), proposed))
+                .orElseThrow();
+        assertThat(Json.read(matches, ColumnMatches.class).likely())
+                .isEqualTo(Map.of("qty", "quantity", "buyer", "client"));
+        assertThat(Json.read("{\"known\":{}}", ColumnMatches.class).likely())
+                .as("as release 1.1 wrote it")
+                .isEmpty();
     }
 
     @Test

@@ -149,6 +149,7 @@ final class EditorPages implements WebFeature {
                 proposed.columns().stream().filter(proposed.reading()::hasField).toList(),
                 target,
                 matches.known(),
+                matches.likely(),
                 rows.map(bytes -> Json.read(bytes, TableSample.class))));
     }
 }

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -32,6 +31,7 @@ public record Matching(
         List<Column> found,
         Attributes target,
         Map<String, String> known,
+        Map<String, String> likely,
         Optional<TableSample> stored) {
     /** The choice for a column that the dataset gets. */
     public static final String ADD = ColumnChoices.ADD;
@@ -49,32 +49,6 @@ public record Matching(
         return contract.columns().stream()
                 .filter(column -> contract.reading().hasField(column) && !known.containsValue(column.name()))
                 .toList();
-    }
-
-    /** The likely choice for a column of the file; by its header, or if it is the only one of its type on both sides; else empty. */
-    public String guess(Column column) {
-        List<Column> named =
-                open().stream().filter(other -> hasHeaderOf(column, other)).toList();
-        if (named.size() == 1
-                && found.stream()
-                                .filter(other -> hasHeaderOf(other, named.get(0)))
-                                .count()
-                        == 1) {
-            return named.get(0).name();
-        }
-        Predicate<Column> isAlike =
-                other -> other.type().getClass().equals(column.type().getClass());
-        List<Column> candidates = open().stream().filter(isAlike).toList();
-        long rivals = found.stream()
-                .filter(other -> !known.containsKey(other.name()))
-                .filter(isAlike)
-                .count();
-        return candidates.size() == 1 && rivals == 1 ? candidates.get(0).name() : "";
-    }
-
-    /** Whether a header has the words of another one, as a header of several rows does. */
-    private static boolean hasHeaderOf(Column column, Column other) {
-        return words(column).contains(words(other));
     }
 
     private static String words(Column column) {

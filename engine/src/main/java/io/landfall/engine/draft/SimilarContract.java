@@ -2,10 +2,10 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.dataset.NearestName;
 import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
+import io.landfall.engine.layout.header.HeaderHistory;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -63,9 +63,14 @@ public record SimilarContract(String dataset, List<Message> differences) {
         List<Message> differences = new ArrayList<>();
         Set<String> unexpected = new LinkedHashSet<>(found);
         unexpected.removeAll(declared);
+        List<String> before = List.copyOf(declared);
+        List<String> after = List.copyOf(found);
+        List<Integer> continued = HeaderHistory.continued(fields(before), fields(after));
         for (String name : declared) {
             if (!found.contains(name)) {
-                Optional<String> instead = NearestName.of(name, unexpected);
+                Optional<String> instead = Optional.of(continued.indexOf(before.indexOf(name)))
+                        .filter(field -> field >= 0)
+                        .map(after::get);
                 instead.ifPresent(unexpected::remove);
                 differences.add(instead.map(other -> Message.of("draft.column-renamed")
                                 .with("column", shown(name))
@@ -76,6 +81,12 @@ public record SimilarContract(String dataset, List<Message> differences) {
         unexpected.forEach(
                 name -> differences.add(Message.of("draft.column-new").with("column", shown(name))));
         return differences;
+    }
+
+    private static List<HeaderHistory.Field> fields(List<String> headers) {
+        return headers.stream()
+                .map(header -> new HeaderHistory.Field(header, List.of()))
+                .toList();
     }
 
     private static String shown(String name) {

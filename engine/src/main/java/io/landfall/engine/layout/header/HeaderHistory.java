@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The headers of several files against time, with the likely renames among them. Two headers are a likely rename if no file has
@@ -170,6 +171,18 @@ public final class HeaderHistory {
         return new HeaderHistory(files);
     }
 
+    /** For each of some later fields the index of the earlier one that it is or likely continues, or else -1. */
+    public static List<Integer> continued(List<Field> earlier, List<Field> later) {
+        HeaderHistory both =
+                of(List.of(new File("", Optional.empty(), earlier), new File("", Optional.empty(), later)));
+        List<Integer> columns = IntStream.range(0, earlier.size())
+                .mapToObj(field -> both.columnOf(0, field))
+                .toList();
+        return IntStream.range(0, later.size())
+                .mapToObj(field -> columns.indexOf(both.columnOf(1, field)))
+                .toList();
+    }
+
     /** The fields of a header, with their values in the first rows below it. */
     public static List<Field> fields(List<String> header, List<Row> below) {
         List<Row> rows = below.stream()
@@ -312,6 +325,31 @@ public final class HeaderHistory {
                 join(pair, Reason.VALUES, List.of());
             }
         }
+        for (Pair pair : clear) {
+            if (pair.isOpen() && mayHaveMoved(pair)) {
+                join(pair, Reason.VALUES, List.of());
+            }
+        }
+    }
+
+    /** Places say nothing about the only dates of a table, or if its other columns have changed their order. */
+    private boolean mayHaveMoved(Pair pair) {
+        List<Track> before = tracksOfFile.get(pair.earlier.files.get(pair.earlier.files.size() - 1));
+        List<Track> after = tracksOfFile.get(pair.later.files.get(0));
+        if (pair.earlier.kind == CellKind.TIME
+                && Stream.concat(before.stream(), after.stream())
+                                .filter(track -> track.kind == CellKind.TIME || track.kind == CellKind.EMPTY)
+                                .count()
+                        == 2) {
+            return true;
+        }
+        List<Group> one = before.stream().map(track -> track.group).toList();
+        List<Group> other = after.stream().map(track -> track.group).toList();
+        return one.size() == other.size()
+                && !one.stream()
+                        .filter(other::contains)
+                        .toList()
+                        .equals(other.stream().filter(one::contains).toList());
     }
 
     private static boolean isInPlace(Pair pair) {

@@ -104,6 +104,17 @@ class HeaderHistoryTest {
     }
 
     @Test
+    void placesDoNotCountForTheOnlyDatesOrInAReorderedTable() {
+        File before = file(1, "Day;Shop;Item;Amount", "2025-01-02;a;x;480.50");
+        assertThat(renames(before, file(2, "Shop;Item;Posted;Amount", "a;x;2025-02-03;512.00")))
+                .containsExactly("Day > Posted");
+        assertThat(renames(before, file(2, "Total;Item;Shop;Day", "512.00;x;a;2025-02-03")))
+                .containsExactly("Amount > Total");
+        assertThat(renames(before, file(2, "Day;Weight;Shop;Item", "2025-02-03;512.00;a;x")))
+                .isEmpty();
+    }
+
+    @Test
     void proposesNothingAmongManyColumnsWithLikeValues() {
         assertThat(renames(file(1, "Id;Rye;Oats", "a;410;420"), file(2, "Id;Peas;Beans;Corn", "a;410;420;430")))
                 .isEmpty();

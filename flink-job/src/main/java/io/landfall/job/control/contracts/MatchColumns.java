@@ -9,11 +9,15 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ColumnMatches;
+import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.layout.header.ColumnNames;
+import io.landfall.engine.layout.header.HeaderHistory;
+import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.storage.ReadSample;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
@@ -24,6 +28,7 @@ import io.landfall.job.landing.commit.Commits;
 import io.landfall.job.landing.commit.KnownFiles;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -49,9 +54,8 @@ public final class MatchColumns implements Handler {
             return Answer.done(Message.of("edit.headers")
                     .with("headers", timeline.spellings().size()));
         }
-        DatasetContract proposed = new ProposedContracts(hdfs)
-                .required(order.required(Argument.PROPOSAL))
-                .contract();
+        ProposedContract proposal = new ProposedContracts(hdfs).required(order.required(Argument.PROPOSAL));
+        DatasetContract proposed = proposal.contract();
         int[] columnOfField = new ColumnNames(target)
                 .match(proposed.columns().stream().map(Column::source).toList());
         Map<String, String> known = IntStream.range(0, columnOfField.length)
@@ -68,17 +72,54 @@ public final class MatchColumns implements Handler {
                                 .filter(stored -> stored.rows() > 0)
                                 .max(Comparator.comparing(Version.Stored::sealedAt))
                                 .map(Version.Stored::file));
+        TableSample sample = new TableSample(List.of(), List.of(), 0);
         if (newest.isPresent()) {
             LedgerEntry entry = new KnownFiles(hdfs).entry(newest.get());
-            hdfs.write(
-                    Layout.sample(entry.file()),
-                    Json.bytes(new ReadSample(hdfs).read(entry, pinned.of(target.dataset(), entry.contractSha256()))));
+            sample = new ReadSample(hdfs).read(entry, pinned.of(target.dataset(), entry.contractSha256()));
+            hdfs.write(Layout.sample(entry.file()), Json.bytes(sample));
         }
         hdfs.write(
                 Layout.matches(target.dataset(), target.sha256(), proposed.sha256()),
-                Json.bytes(new ColumnMatches(known, newest)));
+                Json.bytes(new ColumnMatches(known, newest, likely(proposal, target, sample, known))));
         return Answer.done(
                 Message.of("edit.matched").with("known", known.size()).with("columns", columnOfField.length));
+    }
+
+    /** The likely renames among the columns that are not known. */
+    private static Map<String, String> likely(
+            ProposedContract proposal, DatasetContract target, TableSample stored, Map<String, String> known) {
+        DatasetContract proposed = proposal.contract();
+        List<Column> before = target.columns().stream()
+                .filter(column -> target.reading().hasField(column) && !known.containsValue(column.name()))
+                .toList();
+        List<Column> after = proposed.columns().stream()
+                .filter(column -> proposed.reading().hasField(column) && !known.containsKey(column.name()))
+                .toList();
+        List<Integer> continued = HeaderHistory.continued(fields(before, stored), fields(after, proposal.sample()));
+        return IntStream.range(0, after.size())
+                .filter(field -> continued.get(field) >= 0)
+                .boxed()
+                .collect(Collectors.toMap(
+                        field -> after.get(field).name(),
+                        field -> before.get(continued.get(field)).name()));
+    }
+
+    private static List<HeaderHistory.Field> fields(List<Column> columns, TableSample sample) {
+        List<String> names =
+                sample.columns().stream().map(TableSample.Column::name).toList();
+        return columns.stream()
+                .map(column -> {
+                    int index = names.indexOf(column.name());
+                    return new HeaderHistory.Field(
+                            column.source(),
+                            CellKind.of(column.type()),
+                            index < 0
+                                    ? List.of()
+                                    : sample.rows().stream()
+                                            .map(row -> row.get(index))
+                                            .toList());
+                })
+                .toList();
     }
 
     @Override
