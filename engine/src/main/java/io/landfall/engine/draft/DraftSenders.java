@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -52,7 +53,7 @@ final class DraftSenders {
 
     static DraftSenders of(DatasetContract contract, List<SeenFile> files) {
         return Stream.concat(
-                        Stream.of(byFolder(files), byFileName(files)),
+                        Stream.of(byFolder(files), byFileName(files), byInnerFolder(files)),
                         contract.columns().stream()
                                 .filter(column -> column.type() instanceof ColumnType.Text)
                                 .filter(column -> !Vocabulary.occursIn(Meaning.PERIOD, column.source()))
@@ -72,6 +73,31 @@ final class DraftSenders {
         boolean areDated = groups.keySet().stream()
                 .anyMatch(name -> !FileDates.withoutPeriods(name).equals(name));
         return new DraftSenders(files, areDated ? Map.of() : groups, name -> Map.of());
+    }
+
+    /** The first folder that is no period, and that not all files are in, as in 2025/north. */
+    private static DraftSenders byInnerFolder(List<SeenFile> files) {
+        Set<String> common = new HashSet<>(folders(files.get(0)));
+        files.forEach(file -> common.retainAll(folders(file)));
+        Map<String, List<SeenFile>> groups = grouped(
+                files,
+                file -> folders(file).stream()
+                        .filter(name -> !common.contains(name)
+                                && name.chars().anyMatch(Character::isLetter)
+                                && Vocabulary.month(name) <= 0
+                                && FileDates.withoutPeriods(name).equals(name))
+                        .findFirst()
+                        .orElse(""));
+        boolean areClear = files.stream()
+                .allMatch(file ->
+                        folders(file).stream().filter(groups::containsKey).count() == 1);
+        return new DraftSenders(
+                files, areClear ? groups : Map.of(), name -> Map.of("files", List.of("**/" + name + "/**")));
+    }
+
+    private static List<String> folders(SeenFile file) {
+        List<String> parts = List.of(file.sample().name().split("/", -1));
+        return parts.subList(0, parts.size() - 1);
     }
 
     /** A name that only adds words to another one, as that of a corrected copy does, is of the same sender. */
@@ -193,9 +219,12 @@ final class DraftSenders {
      * names follow each other in time.
      */
     List<List<SeenFile>> series() {
-        if (!byName.isEmpty()) {
-            return List.copyOf(byName.values());
-        }
+        return byName.isEmpty()
+                ? oneSeries(StrayFiles.withoutCopies(files))
+                : byName.values().stream().map(StrayFiles::withoutCopies).toList();
+    }
+
+    private static List<List<SeenFile>> oneSeries(List<SeenFile> files) {
         List<List<LocalDate>> named = new ArrayList<>();
         for (List<SeenFile> group :
                 grouped(files, file -> file.sample().series()).values()) {
@@ -206,6 +235,10 @@ final class DraftSenders {
         }
         if (named.size() > 1 && named.stream().anyMatch(List::isEmpty)) {
             return List.of();
+        }
+        if (dates(files).size() == files.size()
+                && named.stream().anyMatch(days -> days.size() > 1 && 4 * days.size() >= 3 * files.size())) {
+            return List.of(files); // a few other names fill the gaps of the usual one
         }
         named.sort(Comparator.comparing(dates -> dates.get(0)));
         for (int i = 1; i < named.size(); i++) {

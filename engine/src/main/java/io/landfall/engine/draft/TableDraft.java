@@ -102,8 +102,9 @@ final class TableDraft {
     /** Adds what only several files show. */
     private static String withRelations(
             String yaml, DatasetContract contract, List<SeenFile> files, Questions questions) throws IOException {
-        DraftSenders senders = DraftSenders.of(contract, files);
-        DraftSeries series = DraftSeries.of(contract, files, senders);
+        List<SeenFile> dated = StrayFiles.withoutUndated(files);
+        DraftSenders senders = DraftSenders.of(contract, dated);
+        DraftSeries series = DraftSeries.of(contract, dated, senders);
         List<Edit> edits = new ArrayList<>(senders.edits());
         edits.addAll(series.edits(questions));
         if (series.mayHaveKey()) {

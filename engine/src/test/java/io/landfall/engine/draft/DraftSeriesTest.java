@@ -13,6 +13,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DraftSeriesTest {
     private static SourceFile days(String name, int first, int last, int base) {
@@ -99,6 +101,35 @@ class DraftSeriesTest {
                         days("south/2025-07-15.csv", 10, 15, 900),
                         days("south/2025-07-18.csv", 10, 18, 900)))
                 .isEqualTo("CUMULATIVE ROWS");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "stock 2025-07-17 - Copy.csv",
+                "backup/stock 2025-07-17.csv",
+                "stock latest.csv",
+                "stock 2025-07-16 final.csv"
+            })
+    void oneStrayFileDoesNotHideSnapshots(String stray) throws IOException {
+        List<SourceFile> files = new ArrayList<>(List.of(items(stray, "Item,Quantity", "", 17)));
+        IntStream.of(14, 15, 17, 18)
+                .forEach(day -> files.add(items("stock 2025-07-" + day + ".csv", "Item,Quantity", "", day)));
+
+        assertThat(series(files.toArray(SourceFile[]::new))).isEqualTo("SNAPSHOTS FILE file_date");
+    }
+
+    @Test
+    void findsSendersInFoldersBelowThoseOfYears() throws IOException {
+        DatasetContract contract = Reading.draft(
+                        days("2025/north/2025-07-15.csv", 10, 15, 500),
+                        days("2025/north/2025-07-18.csv", 10, 18, 500),
+                        days("2025/south/2025-07-15.csv", 10, 15, 900),
+                        days("2025/south/2025-07-18.csv", 10, 18, 900))
+                .contract();
+
+        assertThat(contract.senders().ofPath("2026/south/2026-01-15.csv")).contains("south");
+        assertThat(contract.series().orElseThrow().kind()).isEqualTo(SeriesRules.Kind.CUMULATIVE);
     }
 
     @Test
