@@ -77,6 +77,7 @@ public final class CombineCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         ProgressLine progress = new ProgressLine(terminal.err(), context.interactive());
+        Runtime.getRuntime().addShutdownHook(new Thread(progress::stop, "end the progress line"));
         Result result;
         try {
             result = combine(progress);
@@ -87,7 +88,7 @@ public final class CombineCommand implements Callable<Integer> {
         } catch (SQLException e) {
             throw Refusal.broken(Terminal.plain(out + " can't be written: " + e.getMessage()));
         } finally {
-            progress.clear();
+            progress.end();
         }
         if (json) {
             terminal.say(ResultJson.of(result));
@@ -125,7 +126,7 @@ public final class CombineCommand implements Callable<Integer> {
         BufferedReader lines = new BufferedReader(new InputStreamReader(keyboard, StandardCharsets.UTF_8));
         CombineFolder run =
                 new CombineFolder(files.toRealPath(), new Interview(mode, terminal, lines, progress), progress);
-        run.checkReplaceable(table);
+
         return run.run(document(), table, contractFile);
     }
 

@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.layout.CorrectionName;
 import io.landfall.contract.ledger.Ledger;
+import io.landfall.contract.message.Phrases;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
@@ -13,6 +14,8 @@ import io.landfall.engine.draft.FileKind;
 import io.landfall.engine.draft.FolderDraft;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.trial.LocalFile;
+import io.landfall.format.source.UnreadableFileException;
+import io.landfall.job.arrival.FileNameCodec;
 import io.landfall.job.arrival.FolderAtRest;
 import io.landfall.job.direct.DirectJob;
 import io.landfall.publish.table.AnswerFile;
@@ -24,6 +27,7 @@ import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +48,9 @@ final class CombineFolder {
 
     private final Set<String> usedSideFiles = new HashSet<>();
 
+    /** Why earlier results may have the only copy of some rows. */
+    private final Map<Path, String> irreplaceable = new HashMap<>();
+
     /** A contract, and the files that it is for. */
     private record Plan(Document contract, Set<String> files) {}
 
@@ -62,7 +69,25 @@ final class CombineFolder {
     Result run(Optional<Document> given, Path out, Optional<Path> contractFile)
             throws IOException, SQLException, InterruptedException {
         FolderAtRest files = new FolderAtRest(folder);
+        UnpackZips zips =
+                new UnpackZips(files, given.map(document -> ContractReader.read(document.name(), document.content())));
+        if (!zips.isNeeded()) {
+            return combine(folder, files, given, out, contractFile);
+        }
+        try (Scratch unpacked = new Scratch()) {
+            progress.show("Unpacking");
+            Path copy = unpacked.folder().resolve("files");
+            addUnreadable(files);
+            zips.into(copy, remarks.refused);
+            return combine(copy, new FolderAtRest(copy), given, out, contractFile);
+        }
+    }
+
+    private Result combine(
+            Path root, FolderAtRest files, Optional<Document> given, Path out, Optional<Path> contractFile)
+            throws IOException, SQLException, InterruptedException {
         List<String> names = inputs(files);
+        checkReplaceable(out);
         if (!AnswerFile.kind(out).equals("parquet")) {
             loadDuckDb();
         }
@@ -70,7 +95,7 @@ final class CombineFolder {
         List<Table> tables = new ArrayList<>();
         List<Path> saved = new ArrayList<>();
         try (Scratch scratch = new Scratch();
-                DirectJob job = new DirectJob(folder, scratch.folder(), progress)) {
+                DirectJob job = new DirectJob(root, scratch.folder(), progress)) {
             for (Plan plan : plans) {
                 DatasetContract contract = process(job, files, plan);
                 String dataset = contract.dataset();
@@ -119,22 +144,49 @@ final class CombineFolder {
         loading.start();
     }
 
-    /** Refuses to write over a file of the folder, unless it is an earlier result. */
-    void checkReplaceable(Path file) throws IOException {
+    /** Refuses to write over a file of the folder, unless it is an earlier result that can be made again. */
+    private void checkReplaceable(Path file) throws IOException {
         if (Files.isDirectory(file)) {
             throw Refusal.wrongInput(Terminal.plain(file + " is a folder; give --out the name of a file"));
         }
         if (Files.exists(file) && file.toRealPath().startsWith(folder) && !EarlierResults.is(file)) {
             throw Refusal.wrongInput(Terminal.plain(file + " is one of the files to combine; give --out another name"));
         }
+        String loss = Files.exists(file) ? irreplaceable.get(file.toRealPath()) : null;
+        if (loss != null) {
+            throw Refusal.wrongInput(Terminal.plain(file + " is not replaced: " + loss));
+        }
     }
 
-    private List<String> inputs(FolderAtRest files) {
+    private void addUnreadable(FolderAtRest files) {
         files.unreadable().forEach((name, why) -> remarks.refused.put(name, why.english()));
+    }
+
+    private void addEarlierResult(FolderAtRest files, String name) throws IOException {
+        List<String> gone;
+        try {
+            gone = ResultOrigins.gone(files.path(name), name, files.names());
+        } catch (UnreadableFileException e) {
+            remarks.refused.put(name, e.coded().english());
+            return;
+        }
+        if (gone.isEmpty()) {
+            remarks.leftOut.put(name, "written by Landfall");
+            return;
+        }
+        String why = "it is an earlier result with rows of files that are no longer in the folder ("
+                + Phrases.first(gone, Summary.MAX_NAMES).english()
+                + "). Put them back, or move it away if their rows shall not count";
+        remarks.refused.put(name, why);
+        irreplaceable.put(FileNameCodec.path(folder, name), why);
+    }
+
+    private List<String> inputs(FolderAtRest files) throws IOException {
+        addUnreadable(files);
         List<String> names = new ArrayList<>();
         for (String name : files.names()) {
             if (EarlierResults.is(files.path(name))) {
-                remarks.leftOut.put(name, "written by Landfall");
+                addEarlierResult(files, name);
             } else if (!name.endsWith(ContractReader.SUFFIX)) {
                 names.add(name);
             }

@@ -22,16 +22,18 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Puts the questions of the draft and of the files to a person, or takes the recommended answers, or leaves them open. */
 final class Interview implements Questions {
-    private final Mode mode;
+
     private final Terminal terminal;
     private final BufferedReader keyboard;
     private final ProgressLine progress;
     private final List<Decision> decisions = new ArrayList<>();
     private final Map<String, String> unseen = new TreeMap<>();
+    private Mode mode;
     private boolean isAnswered;
 
     enum Mode {
@@ -65,7 +67,7 @@ final class Interview implements Questions {
         for (int i = 0; i < answers.size(); i++) {
             lines.add("  " + (i + 1) + ") " + Terminal.plain(answers.get(i).english()));
         }
-        OptionalInt chosen = decide(lines, answers.size(), preselected);
+        OptionalInt chosen = decide(lines, answers, preselected);
         isAnswered = chosen.isPresent();
         // One that is left open stays in the contract, and the files that it matters for ask it again.
         chosen.ifPresent(answer -> decisions.add(
@@ -117,7 +119,10 @@ final class Interview implements Questions {
 
     private void put(DirectJob job, OpenQuestion open) throws IOException, InterruptedException {
         List<Question.Choice> choices = open.question().choices();
-        OptionalInt chosen = decide(open.withoutCommand(terminal, "files"), choices.size(), 0);
+        OptionalInt chosen = decide(
+                open.withoutCommand(terminal, "files"),
+                choices.stream().map(Question.Choice::label).toList(),
+                0);
         if (chosen.isPresent()) {
             Question.Choice choice = choices.get(chosen.getAsInt());
             Optional<Message> refusal = DirectAnswers.answer(job, open.dataset(), open.question(), choice);
@@ -134,24 +139,39 @@ final class Interview implements Questions {
         }
     }
 
-    private OptionalInt decide(List<String> lines, int answers, int recommended) {
+    private OptionalInt decide(List<String> lines, List<Message> answers, int recommended) {
         if (mode != Mode.ASK) {
             return mode == Mode.RECOMMENDED ? OptionalInt.of(recommended) : OptionalInt.empty();
         }
         progress.clear();
         lines.forEach(terminal::complain);
         while (true) {
-            terminal.err().print("Your answer, 1 to " + answers + " [Enter: " + (recommended + 1) + "]: ");
+            terminal.err().print("Your answer, 1 to " + answers.size() + " [Enter: " + (recommended + 1) + "]: ");
             terminal.err().flush();
             Optional<String> typed = readLine();
-            int number = typed.filter(text -> text.matches("[0-9]{1,4}"))
-                    .map(Integer::parseInt)
-                    .orElse(0);
-            if (typed.isEmpty() || typed.get().isEmpty() || (number >= 1 && number <= answers)) {
+            if (typed.isEmpty()) {
+                mode = Mode.LEAVE_OPEN;
                 terminal.complain("");
-                return typed.isEmpty() ? OptionalInt.empty() : OptionalInt.of(number == 0 ? recommended : number - 1);
+                return OptionalInt.empty();
             }
+            OptionalInt chosen = typed.get().isEmpty() ? OptionalInt.of(recommended) : meant(typed.get(), answers);
+            if (chosen.isPresent()) {
+                terminal.complain("");
+                return chosen;
+            }
+            terminal.complain(
+                    "Type the number of an answer. Ctrl-D leaves the remaining questions open, and Ctrl-C stops.");
         }
+    }
+
+    /** The answer with this number, or the only one that begins with these letters. */
+    private static OptionalInt meant(String typed, List<Message> answers) {
+        int[] fitting = IntStream.range(0, answers.size())
+                .filter(i -> Character.isLetter(typed.charAt(0))
+                        ? answers.get(i).english().regionMatches(true, 0, typed, 0, typed.length())
+                        : typed.equals(String.valueOf(i + 1)))
+                .toArray();
+        return fitting.length == 1 ? OptionalInt.of(fitting[0]) : OptionalInt.empty();
     }
 
     /** Empty after Ctrl-D. */

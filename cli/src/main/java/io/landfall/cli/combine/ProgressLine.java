@@ -9,7 +9,7 @@ final class ProgressLine implements Progress {
     private static final int WIDTH = 24;
 
     private final PrintStream err;
-    private final boolean isLive;
+    private boolean isLive;
     private String shown = "";
     private int files;
     private long all;
@@ -47,5 +47,19 @@ final class ProgressLine implements Progress {
 
     void clear() {
         show("");
+    }
+
+    /** Shows nothing more. */
+    synchronized void end() {
+        clear();
+        isLive = false;
+    }
+
+    /** After Ctrl-C, the shell's prompt must not follow half a bar or question. */
+    synchronized void stop() {
+        if (isLive) {
+            isLive = false;
+            err.println("\r\u001b[2KStopped.");
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.cli.combine;
 
+import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.total.Measure;
@@ -22,8 +23,10 @@ import java.util.stream.Stream;
 
 /** The result for people: the totals by period, what was decided, what is missing, and where the rows are. */
 final class Summary {
+    static final int MAX_NAMES = 3;
+
     private static final int MAX_FIGURES = 4;
-    private static final int MAX_NAMES = 3;
+
     private static final int MAX_REMARKS = 8;
     private static final int MAX_TITLE_LENGTH = 30;
 
@@ -54,6 +57,14 @@ final class Summary {
         section("Notes", grouped(remarks.notes), MAX_REMARKS);
         section("Not counted", byText(remarks.leftOut), MAX_REMARKS);
         section(terminal.busy("Counted, but worth a look"), byText(remarks.warnings), MAX_REMARKS);
+        section(
+                terminal.bad("Open questions"),
+                result.decisions().stream()
+                        .filter(each -> each.answer().isEmpty())
+                        .map(Interview.Decision::question)
+                        .filter(question -> !remarks.waiting.containsValue(question))
+                        .toList(),
+                Integer.MAX_VALUE);
         section(terminal.bad("Missing, since a question is open"), byText(remarks.waiting), Integer.MAX_VALUE);
         section(terminal.bad("Missing, since they can't be read"), byText(remarks.refused), Integer.MAX_VALUE);
         for (Table table : result.tables()) {
@@ -84,6 +95,11 @@ final class Summary {
         terminal.say(terminal.strong(Terminal.plain(contract.title())) + ": " + count(table.rows(), "row") + " and "
                 + count(columns, "column") + " from " + count(table.files(), "file"));
         contract.series().ifPresent(series -> terminal.say(relation(series)));
+        List<String> senders = contract.senders().names();
+        if (senders.size() > 1) {
+            terminal.say("The totals add up " + count(senders.size(), "sender") + ": "
+                    + Terminal.plain(Phrases.first(senders, MAX_REMARKS).english()) + ".");
+        }
         terminal.say("");
         boolean isDated = table.months().keySet().stream().anyMatch(month -> !month.isEmpty());
         List<String> months = isDated ? List.copyOf(table.months().keySet()) : List.of();
@@ -116,7 +132,11 @@ final class Summary {
         Measure measure = figure.measure();
         String title = measure.title(UntrustedText.line(contract.titleOf(measure.column()), MAX_TITLE_LENGTH))
                 .english();
+        boolean isBinary = contract.columns().stream()
+                .anyMatch(column ->
+                        column.name().equals(measure.column()) && column.type() instanceof ColumnType.Float64);
         int digits = figure.months().values().stream()
+                .map(value -> isBinary ? value.stripTrailingZeros() : value)
                 .mapToInt(BigDecimal::scale)
                 .max()
                 .orElse(0);

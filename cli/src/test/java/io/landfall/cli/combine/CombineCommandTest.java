@@ -27,6 +27,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -401,6 +403,61 @@ class CombineCommandTest {
 
         assertThat(errors()).contains("is one of the files to combine");
         assertThat(root.resolve("in/march.csv")).hasContent(MARCH);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"old.csv", "old.xlsx", "old.parquet"})
+    void anEarlierResultWhoseOriginalsAreGoneIsMissingAndIsNotReplaced(String name) throws IOException {
+        file("2026/march.csv", MARCH);
+        file("2026/=april.csv", APRIL);
+        run(0, "in/2026", "--yes", "--out", "in/2026/" + name);
+        assertThat(combine(0, "--yes").get("rows").asInt()).isEqualTo(5);
+        byte[] before = Files.readAllBytes(root.resolve("in/2026/" + name));
+        Files.delete(root.resolve("in/2026/march.csv"));
+
+        assertThat(texts(combine(3, "--yes").get("refused")))
+                .singleElement()
+                .asString()
+                .contains(name, "(march.csv)");
+        run(2, "in", "--yes", "--out", "in/2026/" + name);
+        assertThat(root.resolve("in/2026/" + name)).hasBinaryContent(before);
+    }
+
+    @Test
+    void theTablesOfAZipAreComparedLikeThoseOfAFolder() throws IOException {
+        file("may.csv", HEADER + "7,2026-05-01,g,70.00\n");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(root.resolve("in/old.zip")))) {
+            for (String name : List.of("march.csv", "backup/march.csv", "april.csv")) {
+                zip.putNextEntry(new ZipEntry(name));
+                zip.write((name.equals("april.csv") ? APRIL : MARCH).getBytes(StandardCharsets.UTF_8));
+            }
+        }
+
+        assertThat(amount(combine(0, "--yes")).get("total").asText()).isEqualTo("220.00");
+        assertThat(lines("all.csv")).contains("4,2026-04-01,d,40.00,old.zip/april.csv,2");
+    }
+
+    @Test
+    void aFileWhoseNameShowsAnotherOrderOfDayAndMonthAsksAndChangesNoOtherFile() throws IOException {
+        file("2026-03.csv", HEADER + "1,14/03/2026,a,10.00\n2,15/03/2026,b,20.00\n");
+        file("2026-04.csv", HEADER + "3,04/01/2026,c,30.00\n4,04/02/2026,d,40.00\n");
+        file("2026-05.csv", HEADER + "5,01/05/2026,e,50.00\n6,02/05/2026,f,60.00\n");
+
+        assertThat(texts(combine(3).get("waiting"))).singleElement().asString().startsWith("2026-04.csv");
+        assertThat(texts(amount(combine(0, "--yes")).get("months"))).containsExactly("30.00", "70.00", "110.00");
+    }
+
+    @Test
+    void anOpenQuestionOfTheDraftIsPrintedAndAWordAnswersIt() throws IOException {
+        file("stock 2026-03-14.csv", "Item,Quantity\nOats,5.25\nRye,70.25\n");
+        file("stock 2026-03-15.csv", "Item,Quantity\nOats,5.5\nRye,71.25\n");
+        run(3, "in", "--out", "all.csv");
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("Open questions", "whole state");
+
+        typed = Optional.of("maybe\nNo\n");
+        run(0, "in", "--out", "all.csv");
+        assertThat(errors()).containsOnlyOnce("Type the number");
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains(" 152.25\n");
     }
 
     @Test

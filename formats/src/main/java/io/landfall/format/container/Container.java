@@ -291,6 +291,11 @@ public final class Container implements Closeable {
         }
     }
 
+    /** The bytes of an entry whatever they are, within the limits of expansion. */
+    public InputStream unpacked(int entry) throws IOException {
+        return decoded(entry);
+    }
+
     private Original slice(Member member) throws IOException {
         try (SourceChannel channel = SourceChannel.open(original)) {
             long start = ZipMemberStream.dataStart(channel, member);
