@@ -92,6 +92,7 @@ final class CombineFolder {
             loadDuckDb();
         }
         List<Plan> plans = given.isPresent() ? List.of(new Plan(given.get(), Set.copyOf(names))) : draft(files, names);
+        remarks.addSplitSeries(plans.stream().map(Plan::files).toList());
         List<Table> tables = new ArrayList<>();
         List<Path> saved = new ArrayList<>();
         try (Scratch scratch = new Scratch();
