@@ -259,6 +259,7 @@ final class ColumnProfile {
         missingWords.addAll(later.missingWords);
         words.addAll(later.words);
         symbols.addAll(later.symbols);
+        numbers.addCurrencies(later.numbers);
         lengths.or(later.lengths);
         unique &= later.unique;
         isHeldAsText &= later.isHeldAsText || later.count(Sign.VALUE) == 0;

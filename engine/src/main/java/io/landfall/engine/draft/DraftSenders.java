@@ -38,6 +38,7 @@ final class DraftSenders {
     private static final double MAX_AGREEMENT = 0.3;
     private static final Pattern NAME =
             Pattern.compile("[\\p{L}\\p{N}]([\\p{L}\\p{M}\\p{N} ._&-]{0,58}[\\p{L}\\p{M}\\p{N}])?");
+    private static final Pattern DOWNLOAD_NUMBER = Pattern.compile(" ?\\(\\d+\\)(?=\\.[^/]*$)");
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]+");
 
     private final List<SeenFile> files;
@@ -189,7 +190,7 @@ final class DraftSenders {
         List<List<SeenFile>> groups = new ArrayList<>(byName.values());
         groups.sort(Comparator.comparingInt(group -> -dates(group).size()));
         List<SeenFile> longest = groups.get(0);
-        return dates(groups.get(groups.size() * 3 / 4)).size() > 1
+        return dates(groups.get(Math.max(1, (groups.size() - 1) * 3 / 4))).size() > 1
                 && groups.stream().skip(1).allMatch(group -> standsBeside(group, longest));
     }
 
@@ -226,8 +227,10 @@ final class DraftSenders {
 
     private static List<List<SeenFile>> oneSeries(List<SeenFile> files) {
         List<List<LocalDate>> named = new ArrayList<>();
-        for (List<SeenFile> group :
-                grouped(files, file -> file.sample().series()).values()) {
+        for (List<SeenFile> group : grouped(
+                        files,
+                        file -> DOWNLOAD_NUMBER.matcher(file.sample().series()).replaceFirst(""))
+                .values()) {
             named.add(group.stream()
                     .flatMap(file -> file.sample().dateOfPath().stream())
                     .sorted()

@@ -68,6 +68,10 @@ final class DraftSeries {
             return !after().first().isAfter(before().last());
         }
 
+        boolean changesName() {
+            return !earlier.sample().series().equals(later.sample().series());
+        }
+
         boolean goesOn() {
             return after().last().isAfter(before().last());
         }
@@ -181,7 +185,10 @@ final class DraftSeries {
     private static boolean repeatSharedDays(List<Pair> pairs) throws IOException {
         if (pairs.stream()
                 .allMatch(pair -> pair.earlier().isWhole() && pair.later().isWhole())) {
-            return mostly(spread(pairs, MAX_COMPARED), Pair::repeatsSharedDays);
+            // A file with another name and other rows is of another sender, and must replace nothing.
+            return mostly(spread(pairs, MAX_COMPARED), Pair::repeatsSharedDays)
+                    && spread(pairs.stream().filter(Pair::changesName).toList(), MAX_COMPARED).stream()
+                            .allMatch(Pair::repeatsSharedDays);
         }
         for (Pair pair : spread(pairs, MAX_READ_AGAIN)) {
             if (!new Pair(pair.earlier().withMoreRows(), pair.later().withMoreRows()).repeatsSharedDays()) {
@@ -267,7 +274,11 @@ final class DraftSeries {
     /** Rents and wages hardly change either, and do add up. So a word must say that the numbers are levels, if there are any. */
     private boolean listLevels(Pair pair) {
         Stream<String> words = Stream.concat(
-                Stream.of(pair.later().sample().name(), contract.title(), contract.dataset()),
+                Stream.of(
+                        pair.later().sample().name(),
+                        String.join(" ", pair.later().sample().found().titles().values()),
+                        contract.title(),
+                        contract.dataset()),
                 contract.columns().stream()
                         .map(Column::source)
                         .filter(any -> contract.overview().sums().isEmpty()));
@@ -275,7 +286,10 @@ final class DraftSeries {
                 && words.noneMatch(text -> Vocabulary.occursIn(Vocabulary.Meaning.LEVEL, text))) {
             return false;
         }
-        List<SeenRows> rows = pair.rows().stream().map(SeenRows::undated).toList();
+        List<SeenRows> rows = pair.rows().stream()
+                .map(SeenRows::undated)
+                .map(SeenRows::withoutNumbers)
+                .toList();
         boolean agree = rows.stream().allMatch(SeenRows::isList)
                 && rows.get(0).agreement(rows.get(1)) >= MIN_AGREEMENT_OF_SNAPSHOTS;
         needsConfirmation |=

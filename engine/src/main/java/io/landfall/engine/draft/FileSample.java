@@ -264,6 +264,11 @@ final class FileSample {
         return tables.stream().allMatch(table -> table.rows().isWhole());
     }
 
+    /** Whether it is one of several files of a folder, and no one chose it. */
+    boolean isOfFolder() {
+        return !size.isAll();
+    }
+
     long rows() {
         return tables.stream().mapToLong(table -> table.rows().rows()).sum();
     }

@@ -60,6 +60,17 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
             return samples.stream().map(FileSample::file).toList();
         }
 
+        /** The smallest file, of those with a date in their paths if there are any: the contract may refuse the others. */
+        public SourceFile smallest() {
+            return Collections.min(
+                            samples,
+                            Comparator.comparing((FileSample file) ->
+                                            file.dateOfPath().isEmpty())
+                                    .thenComparingLong(
+                                            file -> file.file().original().length()))
+                    .file();
+        }
+
         /** The file whose spelling the contract declares: the oldest in the most frequent format and dialect. */
         public SourceFile lead() {
             return leadSample().file();
@@ -71,7 +82,8 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
             return Collections.max(
                     samples,
                     Comparator.comparing((FileSample file) -> file.rows() > 0)
-                            .thenComparing(file -> counts.getOrDefault(spelling(file), 0)));
+                            .thenComparing(file -> counts.getOrDefault(spelling(file), 0))
+                            .thenComparing(file -> file.dateOfPath().isPresent()));
         }
 
         private static List<Object> spelling(FileSample file) {

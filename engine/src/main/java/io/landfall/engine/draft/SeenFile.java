@@ -1,9 +1,11 @@
 package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.dataset.SummedHeaders;
+import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.value.Periods;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.engine.value.WrittenTime;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -128,6 +131,24 @@ final class SeenFile {
                 .orElse(0.0);
     }
 
+    /** Numbers of lines and the time of the export differ in rows that are otherwise repeated. */
+    private boolean describesExport(Column column) {
+        if (contract.overview()
+                .time()
+                .filter(time -> !time.equals(column.name()))
+                .isEmpty()) {
+            return false;
+        }
+        if (column.type() instanceof ColumnType.Int64) {
+            List<String> values = texts(column.name());
+            return values.size() > 2
+                    && IntStream.range(0, values.size())
+                            .allMatch(row -> values.get(row).equals(String.valueOf(row + 1)));
+        }
+        return CellKind.of(column.type()) == CellKind.TIME
+                && Set.copyOf(texts(column.name())).size() == 1;
+    }
+
     /** Its rows in the columns that another file has, too. */
     SeenRows rowsLike(SeenFile other) {
         List<Column> numbers = OverviewColumns.numbers(contract.columns());
@@ -135,7 +156,9 @@ final class SeenFile {
         List<List<String>> labels = new ArrayList<>();
         List<List<Double>> values = new ArrayList<>();
         for (Column column : contract.columns()) {
-            if (!has(column.name()) || !other.has(column.name())) {
+            if (!has(column.name())
+                    || !other.has(column.name())
+                    || (describesExport(column) && other.describesExport(column))) {
                 continue;
             }
             if (contract.overview().time().equals(Optional.of(column.name()))) {

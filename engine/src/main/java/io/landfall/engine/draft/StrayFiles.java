@@ -17,10 +17,11 @@ final class StrayFiles {
 
     private StrayFiles() {}
 
-    /** Without the files that have no date, if that is only one, or one in ten. */
+    /** Without the files of a folder that have no date, if that is only one, or one in ten. */
     static List<SeenFile> withoutUndated(List<SeenFile> files) {
-        List<SeenFile> dated =
-                files.stream().filter(file -> file.date().isPresent()).toList();
+        List<SeenFile> dated = files.stream()
+                .filter(file -> file.date().isPresent() || !file.sample().isOfFolder())
+                .toList();
         return dated.size() >= MIN_DATED && files.size() - dated.size() <= Math.max(1, files.size() / 10)
                 ? dated
                 : files;

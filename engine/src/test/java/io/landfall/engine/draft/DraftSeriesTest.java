@@ -116,7 +116,17 @@ class DraftSeriesTest {
         IntStream.of(14, 15, 17, 18)
                 .forEach(day -> files.add(items("stock 2025-07-" + day + ".csv", "Item,Quantity", "", day)));
 
-        assertThat(series(files.toArray(SourceFile[]::new))).isEqualTo("SNAPSHOTS FILE file_date");
+        FolderTables.Kind kind = FolderTables.read(files).kinds().get(0);
+        String yaml = kind.draft("goods", "", (question, answers, preselected) -> preselected)
+                .yaml();
+        assertThat(ContractDraft.tried(yaml, List.of(kind.lead(), kind.smallest()))
+                        .contract()
+                        .series()
+                        .map(SeriesRules::kind))
+                .contains(SeriesRules.Kind.SNAPSHOTS);
+        assertThat(Reading.draft(files.toArray(SourceFile[]::new)).trials())
+                .as("files that a person names")
+                .hasSize(5);
     }
 
     @Test
@@ -130,6 +140,62 @@ class DraftSeriesTest {
 
         assertThat(contract.senders().ofPath("2026/south/2026-01-15.csv")).contains("south");
         assertThat(contract.series().orElseThrow().kind()).isEqualTo(SeriesRules.Kind.CUMULATIVE);
+    }
+
+    private static SourceFile text(String name, String content) {
+        return Reading.file(name, Reading.utf8(content));
+    }
+
+    @Test
+    void findsGrowingFilesDespiteNumbersOfLinesAndTimesOfExport() throws IOException {
+        assertThat(series(IntStream.of(15, 18)
+                        .mapToObj(last -> text(
+                                "export (" + last + ").csv",
+                                IntStream.range(0, last - 10)
+                                        .mapToObj(row -> (row + 1) + ",2025-07-" + (last - row) + "," + 7 * (last - row)
+                                                + ",2025-08-" + last + "\n")
+                                        .collect(Collectors.joining("", "No,Day,Amount,Exported\n", ""))))
+                        .toArray(SourceFile[]::new)))
+                .isEqualTo("CUMULATIVE ROWS");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Stock", "Issues YTD"})
+    void findsLevelsThatChangeMuchByTheirTitles(String title) throws IOException {
+        assertThat(series(
+                        text("list.csv", title + " as of 2025-06-30\n\nItem,Quantity\ntea,5\nrice,340\n"),
+                        text("list (1).csv", title + " as of 2025-07-31\n\nItem,Quantity\ntea,90\nrice,700\n")))
+                .isEqualTo("SNAPSHOTS TITLE file_date");
+    }
+
+    @Test
+    void aNewSenderWithOneFileHidesNoOthers() throws IOException {
+        assertThat(series(
+                        days("north/2025-07-15.csv", 10, 15, 500),
+                        days("north/2025-07-18.csv", 10, 18, 500),
+                        days("south/2025-07-15.csv", 10, 15, 900),
+                        days("south/2025-07-18.csv", 10, 18, 900),
+                        days("west/2025-07-18.csv", 10, 18, 100)))
+                .isEqualTo("CUMULATIVE ROWS");
+    }
+
+    @Test
+    void aFileWithAnotherNameAndOtherRowsReplacesNothing() throws IOException {
+        List<SourceFile> files = new ArrayList<>(List.of(days("web 2025-07-28.csv", 10, 28, 900)));
+        IntStream.range(13, 26).forEach(last -> files.add(days("shop 2025-07-" + last + ".csv", 10, last, 500)));
+
+        assertThat(series(files.toArray(SourceFile[]::new))).isEqualTo("ADDITIONS MODIFIED");
+    }
+
+    @Test
+    void addsNoAmountsOfFilesInDifferentCurrencies() throws IOException {
+        assertThat(Reading.draft(
+                                text("a.csv", "Item,Amount\ntea,€5.50\nrice,€3.40\n"),
+                                text("b.csv", "Item,Amount\ntea,$6.50\nrice,$4.40\n"))
+                        .contract()
+                        .overview()
+                        .sums())
+                .isEmpty();
     }
 
     @Test

@@ -19,7 +19,6 @@ import io.landfall.job.config.JobContracts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -114,11 +113,7 @@ public final class DraftFromInbox {
             }
             before.ifPresent(earlier -> earlier.edits().forEach(edits -> Edits.apply(edits, editor)));
         });
-        SourceFile tried = kind.lead().original().length() <= MAX_TRIED_BYTES
-                ? kind.lead()
-                : Collections.min(
-                        kind.files(),
-                        Comparator.comparingLong(file -> file.original().length()));
+        SourceFile tried = kind.lead().original().length() <= MAX_TRIED_BYTES ? kind.lead() : kind.smallest();
         List<String> moving = read.paths(kind).stream()
                 .filter(path -> !path.startsWith(draft.contract().folder() + "/"))
                 .toList();

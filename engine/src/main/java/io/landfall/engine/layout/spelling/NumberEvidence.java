@@ -28,6 +28,11 @@ public final class NumberEvidence {
         }
     }
 
+    /** Adds the currencies of the same column in another file, whose spelling may differ. */
+    public void addCurrencies(NumberEvidence other) {
+        other.currencies.forEach((currency, count) -> currencies.merge(currency, count, Long::sum));
+    }
+
     /** The decimal separator that nearly all clear values have; empty if there is none. */
     public String decimal() {
         return points > 10 * commas ? "." : commas > 10 * points ? "," : "";
