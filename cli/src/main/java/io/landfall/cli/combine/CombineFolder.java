@@ -143,6 +143,16 @@ final class CombineFolder {
                 "load DuckDB");
         loading.setDaemon(true);
         loading.start();
+        // The library is marked for deletion only once it is unpacked.
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> await(loading), "await DuckDB"));
+    }
+
+    private static void await(Thread thread) {
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Refuses to write over a file of the folder, unless it is an earlier result that can be made again. */

@@ -10,6 +10,7 @@ final class ProgressLine implements Progress {
 
     private final PrintStream err;
     private boolean isLive;
+    private boolean isStopped;
     private String shown = "";
     private int files;
     private long all;
@@ -38,6 +39,9 @@ final class ProgressLine implements Progress {
 
     /** Shows a text in place of the last one. The terminal cuts a long one, since a wrapped one could not be drawn over. */
     synchronized void show(String text) {
+        if (isStopped) {
+            Scratch.awaitExit(); // no question or result may follow
+        }
         if (isLive && !text.equals(shown)) {
             err.print("\r\u001b[2K\u001b[?7l" + Terminal.plain(text) + "\u001b[?7h");
             err.flush();
@@ -58,7 +62,7 @@ final class ProgressLine implements Progress {
     /** After Ctrl-C, the shell's prompt must not follow half a bar or question. */
     synchronized void stop() {
         if (isLive) {
-            isLive = false;
+            isStopped = true;
             err.println("\r\u001b[2KStopped.");
         }
     }

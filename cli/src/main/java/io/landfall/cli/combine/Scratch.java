@@ -22,7 +22,12 @@ final class Scratch implements AutoCloseable {
     private boolean isRemoved;
 
     Scratch() throws IOException {
-        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            Runtime.getRuntime().addShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            remove();
+            awaitExit();
+        }
     }
 
     Path folder() {
@@ -80,10 +85,15 @@ final class Scratch implements AutoCloseable {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
             // The process is ending, and the work has failed because its files are gone. That is nothing to report.
-            while (true) {
-                LockSupport.park();
-            }
+            awaitExit();
         }
         remove();
+    }
+
+    /** Holds a thread while the process is ending. */
+    static void awaitExit() {
+        while (true) {
+            LockSupport.park();
+        }
     }
 }
