@@ -9,14 +9,17 @@ import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.engine.date.FileDates;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.InspectContent;
+import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.trial.ContractEffects;
 import io.landfall.engine.trial.ContractTrial;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +63,9 @@ public final class TryCommand implements Callable<Integer> {
 
     @Option(names = "--strict", description = "Exit with 2 also if a row is rejected.")
     private boolean strict;
+
+    @Option(names = "--yes", description = "Take the recommended answer to each question.")
+    private boolean yes;
 
     @Option(
             names = "--last",
@@ -166,12 +172,26 @@ public final class TryCommand implements Callable<Integer> {
     }
 
     private Outcome outcome(DatasetContract contract, String name) throws WrongInputException, IOException {
+        Map<String, String> answers = new HashMap<>();
+        while (true) {
+            Outcome outcome = outcome(contract, name, answers);
+            Optional<Question> open = outcome.question().filter(question -> yes && !answers.containsKey(question.id()));
+            if (open.isEmpty()) {
+                return outcome;
+            }
+            answers.put(open.get().id(), Decisions.Asker.ASSUME.ask(open.get()));
+        }
+    }
+
+    private Outcome outcome(DatasetContract contract, String name, Map<String, String> answers)
+            throws WrongInputException, IOException {
         long rows = shown.equals("all") ? Long.MAX_VALUE : Long.parseLong(shown);
         try {
-            Inspection inspection = new InspectContent(contract, Long.MAX_VALUE)
+            Inspection inspection = new InspectContent(contract, Long.MAX_VALUE, answers)
                     .inspect(context.file(name).original());
-            ContractTrial trial =
-                    ContractTrial.of(contract, context.withCompanions(name, contract, inspection), inspection, rows);
+            ContractTrial.SourceFile file = context.withCompanions(name, contract, inspection);
+            ContractTrial trial = ContractTrial.of(
+                    contract, file, FileDates.pinned(contract, file.name(), inspection, answers), rows);
             return new Outcome(
                     name,
                     Optional.of(trial),

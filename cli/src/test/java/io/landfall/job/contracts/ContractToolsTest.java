@@ -96,6 +96,16 @@ class ContractToolsTest {
     }
 
     @Test
+    void triesAFileWithTheRecommendedAnswerToEachQuestion() throws IOException {
+        assertThat(run("draft", "pumps.csv", "--out", "pumps.odcs.yaml")).isZero();
+        Files.writeString(folder.resolve("later.csv"), "pump,pressures\nA,1.5\nB,2.5\nTotal,9.5\n");
+
+        assertThat(run("try", "pumps.odcs.yaml", "later.csv")).isEqualTo(2);
+        assertThat(run("try", "pumps.odcs.yaml", "later.csv", "--yes")).isZero();
+        assertThat(out()).contains("2 of 2 rows pass", "Answered: the rows; leave the total out");
+    }
+
+    @Test
     void checksAllContractsAndReportsMistakesWithTheirLines() throws IOException {
         assertThat(run("check")).isZero();
         assertThat(out()).isEqualTo("No mistakes: climate-daily, climate-hourly, vehicle-recording\n");
