@@ -26,7 +26,7 @@ final class ContractParser {
                     Set.of(ReadingRulesParser.READING, ReadingRulesParser.OPEN, ReadingRulesParser.UNPIVOT),
                     Set.of(SendersParser.SENDERS, OverviewColumns.PROPERTY, SeriesRules.PROPERTY),
                     ArrivalRulesParser.PROPERTIES,
-                    Set.of(ReadingRulesParser.IGNORED_COLUMNS, ReadingRulesParser.INBOX_NAMES),
+                    Set.of(ReadingRulesParser.IGNORED_COLUMNS, ReadingRulesParser.INBOX_NAMES, ReadingRules.TITLE_UNIT),
                     FileRulesParser.PROPERTIES)
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());

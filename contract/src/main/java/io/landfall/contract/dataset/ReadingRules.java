@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param ignoredColumns headers that are left out without a remark ({@code landfall.ignoredColumns})
  * @param inboxNames names by which files outside of all datasets come here ({@code landfall.inboxNames})
  * @param replacements other texts for cells, of which the first that fits is used ({@code landfall.replace})
+ * @param titleUnit the unit that the lines above the header name ({@code landfall.titleUnit})
  */
 public record ReadingRules(
         Mode mode,
@@ -27,7 +28,11 @@ public record ReadingRules(
         Optional<Unpivot> unpivot,
         List<String> ignoredColumns,
         List<String> inboxNames,
-        List<Replacement> replacements) {
+        List<Replacement> replacements,
+        Optional<String> titleUnit) {
+    /** The property of {@link #titleUnit()}. */
+    public static final String TITLE_UNIT = "landfall.titleUnit";
+
     /** Only what is declared. */
     public static final ReadingRules STRICT = new ReadingRules(
             Mode.STRICT,
@@ -51,6 +56,32 @@ public record ReadingRules(
         percents = Map.copyOf(percents);
         fromSheet = List.copyOf(fromSheet);
         replacements = List.copyOf(replacements);
+    }
+
+    /** With only the rules of release 1.1. */
+    public ReadingRules(
+            Mode mode,
+            List<String> open,
+            Map<String, List<String>> aliases,
+            Map<String, List<String>> nullWords,
+            Map<String, Percent> percents,
+            List<String> fromSheet,
+            Optional<Unpivot> unpivot,
+            List<String> ignoredColumns,
+            List<String> inboxNames,
+            List<Replacement> replacements) {
+        this(
+                mode,
+                open,
+                aliases,
+                nullWords,
+                percents,
+                fromSheet,
+                unpivot,
+                ignoredColumns,
+                inboxNames,
+                replacements,
+                Optional.empty());
     }
 
     /**

@@ -29,6 +29,7 @@ final class ReadingRulesParser {
     private final List<String> open;
     private final List<String> ignored;
     private final List<String> inboxNames;
+    private final Optional<String> titleUnit;
     private final Map<String, List<String>> aliases = new HashMap<>();
     private final Map<String, List<String>> nullWords = new HashMap<>();
     private final Map<String, Percent> percents = new HashMap<>();
@@ -47,6 +48,7 @@ final class ReadingRulesParser {
         this.open = texts(properties.value(OPEN));
         this.ignored = texts(properties.value(IGNORED_COLUMNS));
         this.inboxNames = texts(properties.value(INBOX_NAMES));
+        this.titleUnit = document.text(properties.value(ReadingRules.TITLE_UNIT));
     }
 
     /** Parses the properties of a column. */
@@ -128,7 +130,17 @@ final class ReadingRulesParser {
 
     ReadingRules rules() {
         return new ReadingRules(
-                mode, open, aliases, nullWords, percents, fromSheet, unpivot, ignored, inboxNames, replacements);
+                mode,
+                open,
+                aliases,
+                nullWords,
+                percents,
+                fromSheet,
+                unpivot,
+                ignored,
+                inboxNames,
+                replacements,
+                titleUnit);
     }
 
     private List<String> texts(JsonPointer place) {

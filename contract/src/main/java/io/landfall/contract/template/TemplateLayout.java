@@ -74,7 +74,8 @@ public final class TemplateLayout {
                         reading.unpivot(),
                         reading.ignoredColumns(),
                         reading.inboxNames(),
-                        reading.replacements()),
+                        reading.replacements(),
+                        reading.titleUnit()),
                 contract.senders(),
                 contract.overview());
     }

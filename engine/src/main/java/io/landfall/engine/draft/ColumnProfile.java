@@ -48,6 +48,7 @@ final class ColumnProfile {
         VALUE,
         EMPTY,
         MISSING_WORD,
+        FIRST_WORD,
         NUMBER,
         DATE,
         TIMESTAMP,
@@ -94,6 +95,9 @@ final class ColumnProfile {
 
     /** See {@link ColumnDraft#unpivot}. */
     String unpivot = "";
+
+    /** The first value that is neither a number nor missing. */
+    String firstWord = "";
 
     String decimal = "";
     DateOrder order = DateOrder.DMY;
@@ -239,7 +243,15 @@ final class ColumnProfile {
         if (Vocabulary.isMissing(text) && (missingWords.size() < MAX_MISSING_WORDS || missingWords.contains(text))) {
             missingWords.add(text);
             count(Sign.MISSING_WORD, true);
+        } else if (firstWord.isEmpty() || firstWord.equals(text)) {
+            firstWord = text;
+            count(Sign.FIRST_WORD, true);
         }
+    }
+
+    void takeFirstWordAsMissing() {
+        missingWords.add(firstWord);
+        counts.merge(Sign.MISSING_WORD, count(Sign.FIRST_WORD), Long::sum);
     }
 
     private void count(Sign sign, boolean holds) {

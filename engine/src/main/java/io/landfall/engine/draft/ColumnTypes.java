@@ -56,7 +56,7 @@ final class ColumnTypes {
                 : CellKind.TEXT;
     }
 
-    private static boolean isCode(ColumnProfile column, long values) {
+    static boolean isCode(ColumnProfile column, long values) {
         long numbers = column.count(Sign.NUMBER);
         long exponents = column.count(Sign.BARE_EXPONENT);
         boolean isCalledSo = Vocabulary.occursIn(Meaning.CODE, column.header) && !isMoney(column);

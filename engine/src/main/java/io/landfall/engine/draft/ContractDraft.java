@@ -2,6 +2,7 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
@@ -60,7 +61,10 @@ public record ContractDraft(String yaml, DatasetContract contract, List<Contract
 
     /** This draft as release 1.1 can read it. */
     public ContractDraft withoutSeries() {
-        return edited(editor -> Edits.apply(List.of(Edit.of("", Attribute.SERIES, Map.of())), editor));
+        return edited(editor -> {
+            Edits.apply(List.of(Edit.of("", Attribute.SERIES, Map.of())), editor);
+            editor.removeProperty(editor.root(), ReadingRules.TITLE_UNIT);
+        });
     }
 
     /** This draft with another document. Its trials stay. */

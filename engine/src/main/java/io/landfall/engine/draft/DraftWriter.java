@@ -2,11 +2,13 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.draft.ColumnDraft.Values;
 import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.layout.secondlook.TitleUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,6 +30,7 @@ final class DraftWriter {
     private final CsvDialect dialect;
     private final List<FileKind> kinds;
     private final FoundTable table;
+    private final Optional<TitleUnit> titleUnit;
     private final Set<String> open;
     private final List<DraftCompanion> companions;
     private final StringBuilder yaml = new StringBuilder();
@@ -35,12 +38,14 @@ final class DraftWriter {
     DraftWriter(
             List<FileKind> kinds,
             FoundTable table,
+            Optional<TitleUnit> titleUnit,
             CsvDialect dialect,
             Set<String> open,
             List<DraftCompanion> companions) {
         this.kind = kinds.get(0);
         this.kinds = kinds;
         this.table = table;
+        this.titleUnit = titleUnit;
         this.dialect = dialect;
         this.open = open;
         this.companions = companions;
@@ -208,6 +213,11 @@ final class DraftWriter {
         properties.add("  - property: landfall.filePattern");
         properties.add("    value: " + list(patterns()));
         properties.addAll(companions());
+        titleUnit.ifPresent(unit -> {
+            properties.add(
+                    "  - property: " + ReadingRules.TITLE_UNIT + "  # a file whose title names another unit waits");
+            properties.add("    value: " + quoted(unit.text()));
+        });
         if (table.format() != FileFormat.CSV) {
             properties.add("  - property: landfall.format");
             properties.add("    value: "

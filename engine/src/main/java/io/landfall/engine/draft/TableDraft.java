@@ -10,6 +10,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.secondlook.TitleUnit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.YearMonth;
@@ -38,6 +39,7 @@ final class TableDraft {
         DraftAsker asker = new DraftAsker(questions);
         List<FileSample> files = answered(samples, asker, questions);
         DraftHeaders.dropGroups(files);
+        WordForNumber.settle(files, questions);
         DraftColumns columns = new DraftColumns(files, questions, new Decisions(Map.of(), asker));
         FoundTable first = files.get(0).found();
         Set<String> open = new TreeSet<>(asker.open());
@@ -47,6 +49,9 @@ final class TableDraft {
         DraftWriter writer = new DraftWriter(
                 files.stream().map(file -> FileKind.of(file.name())).toList(),
                 first,
+                TitleUnit.usual(files.stream()
+                        .map(file -> file.found().titles().values())
+                        .toList()),
                 columns.withNotation(first.dialect()),
                 open,
                 files.stream()

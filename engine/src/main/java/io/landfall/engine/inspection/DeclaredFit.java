@@ -132,7 +132,8 @@ final class DeclaredFit {
             TypedBatch typed = validation.validate(batch);
             holds[0] = (isCharsetProven || batch.isAscii())
                     && screen.isPlain(batch, typed)
-                    && !path.contradicts(batch, typed);
+                    && !path.contradicts(batch, typed)
+                    && !(isText && new ValidRows(typed).raiseDoubt());
             return holds[0] && (isText || batch.firstRow() < MAX_RECORDS);
         });
         return holds[0];

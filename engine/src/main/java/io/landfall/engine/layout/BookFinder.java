@@ -16,11 +16,14 @@ import io.landfall.engine.layout.header.TitleParameters;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.LineAccount;
 import io.landfall.engine.layout.row.SkippedLines;
+import io.landfall.engine.layout.secondlook.Doubts;
+import io.landfall.engine.layout.secondlook.TitleUnit;
 import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Book;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +52,7 @@ public final class BookFinder {
     /** A layout for each sheet that is read; there is at least one. */
     public List<Table> tables(int entry, Book book) throws IOException {
         SheetChoice choice = new SheetChoice(contract, decisions);
-        List<Sheet> sheets = choice.of(book);
+        List<Sheet> sheets = inOneUnit(choice.of(book));
         Map<Sheet, Table> tables = new LinkedHashMap<>();
         RepeatedSheets repeated = new RepeatedSheets();
         for (Sheet sheet : sheets) {
@@ -60,6 +63,16 @@ public final class BookFinder {
                 repeated.add(sheet, table, contract.columns());
             }
         }
+        for (Map.Entry<Sheet, Sheet> selection : repeated.selections().entrySet()) {
+            Sheet sheet = selection.getKey();
+            Message doubt = Message.of("look.selection")
+                    .with("sheet", Decisions.shown(sheet.name()))
+                    .with("other", Decisions.shown(selection.getValue().name()));
+            if (Doubts.of(terms).confirms(SheetChoice.question(sheet, "selection", doubt))) {
+                tables.remove(sheet);
+                repeated.remove(sheet);
+            }
+        }
         for (Sheet sheet : repeated.find()) {
             if (!SheetChoice.isWanted(
                     sheet, Message.of("sheet.repeats").with("sheet", Decisions.shown(sheet.name())), decisions)) {
@@ -67,6 +80,34 @@ public final class BookFinder {
             }
         }
         return List.copyOf(tables.values());
+    }
+
+    /** Asks about each sheet whose title names another unit than that of the contract, or else of the first sheet. */
+    private List<Sheet> inOneUnit(List<Sheet> sheets) throws IOException {
+        if (sheets.size() == 1) {
+            return sheets;
+        }
+        Map<Sheet, TitleUnit> units = new LinkedHashMap<>();
+        for (Sheet sheet : sheets) {
+            names.findHeader(SheetHead.of(sheet, contract).frame().rows())
+                    .flatMap(TitleUnit::above)
+                    .ifPresent(unit -> units.put(sheet, unit));
+        }
+        Optional<TitleUnit> usual = TitleUnit.declared(contract)
+                .filter(declared -> !units.values().stream().allMatch(declared::differsFrom))
+                .or(() -> units.values().stream().findFirst());
+        List<Sheet> kept = new ArrayList<>(sheets);
+        for (Map.Entry<Sheet, TitleUnit> each : units.entrySet()) {
+            Message doubt = Message.of("look.sheet-unit")
+                    .with("sheet", Decisions.shown(each.getKey().name()))
+                    .with("found", Decisions.shown(each.getValue().text()))
+                    .with("unit", Decisions.shown(usual.orElseThrow().text()));
+            if (each.getValue().differsFrom(usual.orElseThrow())
+                    && Doubts.of(terms).confirms(SheetChoice.question(each.getKey(), "unit", doubt))) {
+                kept.remove(each.getKey());
+            }
+        }
+        return kept;
     }
 
     /** What the title lines say; the first sheet wins. */

@@ -3,38 +3,64 @@ package io.landfall.engine.layout;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.reading.Table;
 import io.landfall.engine.layout.row.SkippedLines;
+import io.landfall.engine.value.Periods;
 import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.record.CellType;
 import io.landfall.format.sheet.Sheet;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** Finds the sheets that would count rows twice: a copy of an earlier one, and a summary of the others. */
+/** Finds the sheets that would count rows twice: a copy of an earlier one, a selection from another, and a summary of the others. */
 final class RepeatedSheets {
 
     /** Smaller sums are equal by chance. */
     private static final double MIN_SUM = 1_000;
 
+    /** The longest sheets, in which the rows of others are searched. */
+    private static final int MAX_SEARCHED = 20;
+
     private final List<Content> contents = new ArrayList<>();
 
-    /** A hash of a table's rows, and the sums of its columns of numbers. */
-    private record Content(Sheet sheet, long hash, Map<Integer, Double> sums) {}
+    /** A hash of a table's rows, the sorted hashes of each, and the sums of its columns of numbers. */
+    @SuppressWarnings("ArrayRecordComponent") // compared by identity
+    private record Content(Sheet sheet, long hash, int[] rows, Map<Integer, Double> sums) {
+
+        /** The list of one month may be a part of the next month's. */
+        boolean isSelectionOf(Content other) {
+            return rows.length > 1
+                    && hash != other.hash
+                    && !sums.isEmpty()
+                    && IntStream.of(rows).allMatch(row -> Arrays.binarySearch(other.rows, row) >= 0)
+                    && !(isOfPeriod() && other.isOfPeriod());
+        }
+
+        private boolean isOfPeriod() {
+            return Periods.isPeriod(sheet.name());
+        }
+    }
 
     void add(Sheet sheet, Table table, List<Column> columns) throws IOException {
         SkippedLines skipped = new SkippedLines(table.lines().skipped());
         long[] hash = {0};
+        IntStream.Builder rows = IntStream.builder();
         Map<Integer, Double> sums = new HashMap<>();
         sheet.grid(table.fields().columnOfField(), table.lines().body(), true).read(row -> {
             if (!skipped.contains(row.line())) {
-                hash[0] = hash[0] * 0x100000001B3L + row.cells().hashCode();
+                int own = row.cells().hashCode();
+                rows.add(own);
+                hash[0] = hash[0] * 0x100000001B3L + own;
                 for (int column = 0; column < row.size(); column++) {
                     if (row.type(column) == CellType.NUMBER
                             && SpelledValue.isNumber(columns.get(column).type())) {
@@ -45,8 +71,33 @@ final class RepeatedSheets {
             return true;
         });
         if (hash[0] != 0) {
-            contents.add(new Content(sheet, hash[0], sums));
+            contents.add(new Content(sheet, hash[0], rows.build().sorted().toArray(), sums));
         }
+    }
+
+    /** For each sheet whose rows are all on another, that one. A summary that consists of its selections is left to {@link #find}. */
+    Map<Sheet, Sheet> selections() {
+        List<Sheet> summaries = find();
+        List<Content> longestFirst = contents.stream()
+                .sorted(Comparator.comparingInt(content -> -content.rows().length))
+                .toList();
+        Map<Sheet, Sheet> found = new LinkedHashMap<>();
+        for (int at = 0; at < Math.min(MAX_SEARCHED, longestFirst.size()); at++) {
+            Content whole = longestFirst.get(at);
+            List<Content> parts = longestFirst.stream()
+                    .skip(at + 1L)
+                    .filter(part -> part.isSelectionOf(whole))
+                    .toList();
+            if (!summaries.contains(whole.sheet())
+                    || parts.stream().mapToLong(part -> part.rows().length).sum() != whole.rows().length) {
+                parts.forEach(part -> found.putIfAbsent(part.sheet(), whole.sheet()));
+            }
+        }
+        return found;
+    }
+
+    void remove(Sheet sheet) {
+        contents.removeIf(content -> content.sheet().equals(sheet));
     }
 
     /** Never all of them. */

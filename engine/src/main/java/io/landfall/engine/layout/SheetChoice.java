@@ -206,17 +206,19 @@ final class SheetChoice {
 
     /** Asks whether a doubtful sheet is to be read. */
     static boolean isWanted(Sheet sheet, Message doubt, Decisions decisions) throws UnreadableFileException {
-        return decisions
-                .decide(new Question(
-                        Question.Kind.SHEET,
-                        "",
-                        Decisions.scope(List.of(sheet.name())),
-                        doubt,
-                        List.of(
-                                new Choice(Totals.LEAVE_OUT, Message.of("sheet.leave-out")),
-                                new Choice(Totals.KEEP, Message.of("sheet.keep")),
-                                Decisions.refusal())))
-                .equals(Totals.KEEP);
+        return decisions.decide(question(sheet, "", doubt)).equals(Totals.KEEP);
+    }
+
+    static Question question(Sheet sheet, String subject, Message doubt) {
+        return new Question(
+                Question.Kind.SHEET,
+                subject,
+                Decisions.scope(List.of(sheet.name())),
+                doubt,
+                List.of(
+                        new Choice(Totals.LEAVE_OUT, Message.of("sheet.leave-out")),
+                        new Choice(Totals.KEEP, Message.of("sheet.keep")),
+                        Decisions.refusal()));
     }
 
     /** Without a header, a sheet matches by the kinds of its values. */

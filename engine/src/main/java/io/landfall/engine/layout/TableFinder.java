@@ -25,6 +25,9 @@ import io.landfall.engine.layout.row.RowLengths;
 import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.engine.layout.row.UnitRows;
+import io.landfall.engine.layout.secondlook.Doubts;
+import io.landfall.engine.layout.secondlook.SecondLook;
+import io.landfall.engine.layout.secondlook.TitleUnit;
 import io.landfall.engine.layout.spelling.Spellings;
 import io.landfall.engine.value.TotalLabel;
 import io.landfall.format.csv.TextSource;
@@ -86,7 +89,12 @@ public final class TableFinder {
     public static Grid rows(Grid body, Frame frame) throws IOException {
         return without(
                 body,
-                BodyRows.sort(body, frame, frame.shape(), new Decisions(Map.of(), Decisions.Asker.ASSUME), false)
+                SecondLook.sort(
+                                body,
+                                frame,
+                                frame.shape(),
+                                new Doubts(new Decisions(Map.of(), Decisions.Asker.ASSUME), true),
+                                false)
                         .account()
                         .lines(frame));
     }
@@ -170,7 +178,8 @@ public final class TableFinder {
         Grid records = contract.csv().trailer().isEmpty() || head.syntax().kind() == Syntax.Kind.SHEET
                 ? body
                 : withoutLast(body, trailer);
-        BodyRows.Sorted sorted = BodyRows.sort(records, frame, shape, decisions, sampled);
+        TitleUnit.check(frame, terms);
+        BodyRows.Sorted sorted = SecondLook.sort(records, frame, shape, Doubts.of(terms), sampled);
         sorted.account().above(frame, head.firstLine());
         sorted.account().add(blank);
         if (trailer[0].line() > 0) {

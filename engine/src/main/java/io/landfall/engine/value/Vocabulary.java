@@ -22,7 +22,9 @@ public final class Vocabulary {
             Stream.of("en", "ru", "de").map(Vocabulary::load).toList();
     private static final Map<Meaning, Set<String>> WORDS = words();
     private static final Map<String, Integer> MONTHS = months();
-    private static final Map<String, String> CURRENCIES = currencies();
+    private static final Map<String, String> CURRENCIES = synonyms("currencies");
+    private static final Map<String, String> SCALES = synonyms("scales");
+    private static final Map<String, String> MEASURES = synonyms("measures");
     private static final int MAX_WORD_LENGTH = 20;
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{Sc}№]+|(?<=\\p{Ll})(?=\\p{Lu})");
     private static final Pattern BETWEEN_UNITS = Pattern.compile("[\\s/*·.^²³\\d()\\[\\]-]+");
@@ -34,6 +36,9 @@ public final class Vocabulary {
         TOTAL,
         SURE_TOTAL,
         MEAN,
+        STATISTIC,
+        IN,
+        OF,
         BALANCE,
         FOOTNOTE,
         MISSING,
@@ -92,10 +97,11 @@ public final class Vocabulary {
         return months;
     }
 
-    private static Map<String, String> currencies() {
+    /** For each word of a list the first word of its entry. */
+    private static Map<String, String> synonyms(String key) {
         Map<String, String> codes = new HashMap<>();
-        for (String currency : list("currencies")) {
-            String[] names = currency.split(" ", -1);
+        for (String entry : list(key)) {
+            String[] names = entry.split(" ", -1);
             Stream.of(names).forEach(name -> codes.put(lower(name), names[0]));
         }
         return codes;
@@ -173,5 +179,15 @@ public final class Vocabulary {
     /** The ISO code of a currency; empty if the text is none. */
     public static String currency(String sign) {
         return CURRENCIES.getOrDefault(lower(sign.endsWith(".") ? sign.substring(0, sign.length() - 1) : sign), "");
+    }
+
+    /** The English name of a scale, such as {@code thousand}; empty if the word is none. */
+    public static String scale(String word) {
+        return SCALES.getOrDefault(lower(word), "");
+    }
+
+    /** The sign of a measure or the code of a currency; empty if the word is none. */
+    public static String measure(String word) {
+        return MEASURES.getOrDefault(lower(word), currency(word));
     }
 }

@@ -2,6 +2,7 @@ package io.landfall.contract.internal.preset;
 
 import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.summary.Summaries;
@@ -34,6 +35,7 @@ public final class NewProperties {
         if (!contract.overview().summaries().equals(Summaries.NONE)) {
             found.add("landfall.overview (last, means, per)");
         }
+        contract.reading().titleUnit().ifPresent(unit -> found.add(ReadingRules.TITLE_UNIT));
         return found;
     }
 }

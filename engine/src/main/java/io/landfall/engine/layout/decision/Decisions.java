@@ -40,6 +40,7 @@ public final class Decisions {
     private Watcher watcher = (header, rows, columnOfField) -> {};
     private String sheet = "";
     private boolean sealedByRelease1;
+    private boolean hasDecided;
 
     /** Handles a question that has no answer yet. */
     public interface Asker {
@@ -126,8 +127,13 @@ public final class Decisions {
      * @throws UnreadableFileException with the question, or if the answer refuses the file
      */
     public String decide(Question question, String unasked) throws UnreadableFileException {
+        return decide(question, unasked, sealedByRelease1);
+    }
+
+    private String decide(Question question, String unasked, boolean onlyWarns) throws UnreadableFileException {
+        hasDecided = true;
         Optional<Choice> given = choice(question, answers.getOrDefault(question.id(), ""));
-        if (given.isEmpty() && sealedByRelease1) {
+        if (given.isEmpty() && onlyWarns) {
             note(Message.of("reading.assumed")
                     .with("question", question.text())
                     .with("answer", choice(question, unasked).orElseThrow().label()));
@@ -145,6 +151,23 @@ public final class Decisions {
         used.put(question.id(), given.get().value());
         note(answered);
         return given.get().value();
+    }
+
+    /** Like {@link #decide(Question, String)} for a file that never waits. */
+    public String assume(Question question, String unasked) throws UnreadableFileException {
+        return decide(question, unasked, true);
+    }
+
+    /** A copy for a search that may be repeated. It has the same answers, and assumes the others. */
+    public Decisions provisional() {
+        Decisions copy = new Decisions(answers, Asker.ASSUME, surroundings);
+        copy.sealedByRelease1 = sealedByRelease1;
+        return copy;
+    }
+
+    /** Whether nothing was decided or noted. */
+    public boolean isUntouched() {
+        return !hasDecided && notes.isEmpty();
     }
 
     private static Optional<Choice> choice(Question question, String value) {

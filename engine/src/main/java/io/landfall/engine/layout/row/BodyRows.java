@@ -14,8 +14,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Sorts the records below the header into rows and lines that are left out. A loose line is judged by what follows it. */
@@ -36,6 +38,7 @@ public final class BodyRows {
     private final Set<String> firstWords = new HashSet<>();
     private final Set<Long> groupSums;
     private final Decisions decisions;
+    private final Review review;
     private Optional<Boolean> hasEnded = Optional.empty();
     private long rows;
     private long gaps;
@@ -51,8 +54,23 @@ public final class BodyRows {
     /** What is left out of a body. */
     public record Sorted(LineAccount account, Optional<Total> total) {}
 
+    /**
+     * The part that a second look has in sorting.
+     *
+     * @param leftOut the lines that it has found to be no rows
+     * @param rows receives each row of data
+     */
+    public record Review(Map<Long, Kind> leftOut, Consumer<Row> rows) {}
+
     private BodyRows(
-            Frame frame, RowShape shape, Totals totals, boolean hasTotals, Set<Long> groupSums, Decisions decisions) {
+            Frame frame,
+            RowShape shape,
+            Totals totals,
+            boolean hasTotals,
+            Set<Long> groupSums,
+            Decisions decisions,
+            Review review) {
+        this.review = review;
         this.groupSums = groupSums;
         this.decisions = decisions;
         this.frame = frame;
@@ -70,7 +88,8 @@ public final class BodyRows {
                 });
     }
 
-    public static Sorted sort(Grid body, Frame frame, RowShape shape, Decisions decisions, boolean sampled)
+    public static Sorted sort(
+            Grid body, Frame frame, RowShape shape, Decisions decisions, boolean sampled, Review review)
             throws IOException {
         boolean[] hasTotals = {false};
         body.read(row -> {
@@ -83,7 +102,8 @@ public final class BodyRows {
                 new Totals(shape, frame.names(), decisions, sampled),
                 hasTotals[0],
                 GroupSums.find(body, frame, shape),
-                decisions);
+                decisions,
+                review);
         body.read(row -> {
             rows.take(row);
             rows.previous = Optional.of(row);
@@ -98,7 +118,11 @@ public final class BodyRows {
 
     private void take(Row row) throws UnreadableFileException {
         boolean isBlank = row.extent() == 0 || form.isSpare(row, previous);
-        if (isBlank
+        Kind known = review.leftOut().isEmpty() ? null : review.leftOut().get(row.line());
+        if (known != null) {
+            account.skip(row, known);
+            totals.mark();
+        } else if (isBlank
                 && (row.misquoted()
                         || (shape.width() == 1
                                 && !row.isOfSheet()
@@ -274,6 +298,7 @@ public final class BodyRows {
     }
 
     private void add(Row row) {
+        review.rows().accept(row);
         rows++;
         if (hasTotals) {
             totals.add(row);

@@ -1,0 +1,46 @@
+package io.landfall.engine.draft;
+
+import io.landfall.contract.message.Message;
+import io.landfall.engine.draft.ColumnProfile.Sign;
+import io.landfall.engine.layout.decision.Decisions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Asks about a word that stands in several cells of a column of numbers. The draft would reject these rows, or make all text. */
+final class WordForNumber {
+
+    private static final Pattern WORD = Pattern.compile("\\p{L}[\\p{L} ./-]{0,39}");
+
+    private WordForNumber() {}
+
+    /** Makes each confirmed word a missing value of its columns. */
+    static void settle(List<FileSample> files, Questions questions) {
+        Map<String, Boolean> answers = new HashMap<>();
+        for (ColumnProfile column : files.stream()
+                .flatMap(file -> file.tables().stream())
+                .flatMap(table -> table.columns().stream())
+                .toList()) {
+            long others = column.count(Sign.VALUE) - column.count(Sign.NUMBER) - column.count(Sign.MISSING_WORD);
+            if (others > 1
+                    && others == column.count(Sign.FIRST_WORD)
+                    && 3 * others <= column.count(Sign.NUMBER)
+                    && WORD.matcher(column.firstWord).matches()
+                    && !ColumnTypes.isCode(column, column.count(Sign.VALUE))
+                    && answers.computeIfAbsent(column.firstWord, word -> isMissing(column, questions))) {
+                column.takeFirstWordAsMissing();
+            }
+        }
+    }
+
+    private static boolean isMissing(ColumnProfile column, Questions questions) {
+        return questions.chooseForAll(
+                        Message.of("look.word")
+                                .with("column", Decisions.shown(column.header))
+                                .with("word", column.firstWord),
+                        List.of(Message.of("look.word.missing"), Message.of("look.word.other")),
+                        0)
+                == 0;
+    }
+}

@@ -1,0 +1,89 @@
+package io.landfall.engine.layout.secondlook;
+
+import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.RowShape;
+import io.landfall.engine.value.WrittenNumber;
+import io.landfall.format.record.CellType;
+import io.landfall.format.record.Row;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Collects what the second look needs of each row. */
+final class Figures {
+
+    /** Further columns of numbers add no evidence that is worth their cost. */
+    static final int MAX_COLUMNS = 8;
+
+    private final int[] fields;
+    private final int time;
+    private final String decimal;
+
+    /**
+     * One row.
+     *
+     * @param label its first cell
+     * @param values NaN where it has no number
+     * @param time equal for rows of the same time; 0 if it has none
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Line(long number, String label, double[] values, long time) {
+
+        boolean hasNumbers() {
+            for (double value : values) {
+                if (!Double.isNaN(value)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    Figures(Frame frame, RowShape shape) {
+        this.fields = fields(shape.kinds());
+        this.time = shape.kinds().indexOf(CellKind.TIME);
+        boolean hasComma = RowShape.spread(frame.below()).stream()
+                .flatMap(row -> IntStream.of(fields).mapToObj(row::text))
+                .filter(text -> text.indexOf(',') >= 0)
+                .flatMap(text -> WrittenNumber.of(text).stream())
+                .anyMatch(number -> number.withPoint().isEmpty());
+        this.decimal = hasComma ? "," : ".";
+    }
+
+    /** The fields that are added up. A recording has none; in another table without texts the first field is a code. */
+    static int[] fields(List<CellKind> kinds) {
+        boolean hasTexts = kinds.contains(CellKind.TEXT);
+        return IntStream.range(hasTexts ? 0 : 1, hasTexts || !kinds.contains(CellKind.TIME) ? kinds.size() : 0)
+                .filter(field -> kinds.get(field) == CellKind.NUMBER)
+                .limit(MAX_COLUMNS)
+                .toArray();
+    }
+
+    Line of(Row row) {
+        double[] values = new double[fields.length];
+        for (int column = 0; column < values.length; column++) {
+            values[column] = number(row, fields[column]);
+        }
+        return new Line(
+                row.line(), label(row), values, time < 0 ? 0 : row.text(time).hashCode());
+    }
+
+    static String label(Row row) {
+        int field = 0;
+        while (field < row.size() && row.isBlank(field)) {
+            field++;
+        }
+        return row.text(field);
+    }
+
+    private double number(Row row, int field) {
+        double value = row.type(field) == CellType.NUMBER
+                ? Double.parseDouble(row.text(field))
+                : WrittenNumber.of(row.text(field))
+                        .flatMap(number -> number.value(decimal))
+                        .map(BigDecimal::doubleValue)
+                        .orElse(Double.NaN);
+        return Double.isFinite(value) ? value : Double.NaN;
+    }
+}

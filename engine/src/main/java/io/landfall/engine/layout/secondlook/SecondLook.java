@@ -1,0 +1,118 @@
+package io.landfall.engine.layout.secondlook;
+
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.LeftOut;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.row.BodyRows;
+import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.RowShape;
+import io.landfall.engine.layout.secondlook.Figures.Line;
+import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Watches the rows of a body while they are sorted, so that a clean table needs no further pass. If some turn out to be no rows,
+ * the body is sorted again, and its totals are checked without them.
+ */
+public final class SecondLook {
+
+    /** The most rows that are held in memory. */
+    static final int MAX_ROWS = 250_000;
+
+    /** Further rows are collected only if these raise a doubt. */
+    private static final int FIRST_ROWS = 5_000;
+
+    private final Frame frame;
+    private final RowShape shape;
+    private final Doubts doubts;
+    private final Figures figures;
+    private final LastBlock block;
+    private final List<Line> lines = new ArrayList<>();
+    private final Map<Long, LeftOut.Kind> leftOut = new HashMap<>();
+    private int limit = FIRST_ROWS;
+    private boolean isCut;
+
+    private SecondLook(Frame frame, RowShape shape, Doubts doubts) {
+        this.frame = frame;
+        this.shape = shape;
+        this.doubts = doubts;
+        this.figures = new Figures(frame, shape);
+        this.block = new LastBlock(shape, figures);
+    }
+
+    /** Sorts the records below a header into rows and lines that are left out. */
+    public static BodyRows.Sorted sort(Grid body, Frame frame, RowShape shape, Doubts doubts, boolean sampled)
+            throws IOException {
+        SecondLook look = new SecondLook(frame, shape, doubts);
+        Decisions provisional = doubts.decisions().provisional();
+        BodyRows.Sorted sorted =
+                BodyRows.sort(body, frame, shape, provisional, sampled, new BodyRows.Review(Map.of(), look::add));
+        look.judge();
+        if (!look.leftOut.isEmpty() || !provisional.isUntouched()) {
+            sorted = BodyRows.sort(
+                    body, frame, shape, doubts.decisions(), sampled, new BodyRows.Review(look.leftOut, row -> {}));
+        }
+        return sorted;
+    }
+
+    private void add(Row row) {
+        block.add(row);
+        if (!isCut && lines.size() == FIRST_ROWS && isDoubtful()) {
+            limit = MAX_ROWS;
+        }
+        isCut = lines.size() == limit;
+        if (!isCut) {
+            lines.add(figures.of(row));
+        }
+    }
+
+    private boolean isDoubtful() {
+        return !SumRows.among(lines).isEmpty();
+    }
+
+    private void judge() throws UnreadableFileException {
+        if (shape.kinds().equals(List.of(CellKind.TEXT))) {
+            Optional<String> unsplit =
+                    UnsplitLines.among(lines.stream().map(Line::label).toList());
+            if (unsplit.isPresent()) {
+                refuse("unsplit", Message.of("look.unsplit").with("text", Decisions.shown(unsplit.get())));
+            }
+        }
+        List<Line> last = block.find();
+        if (!last.isEmpty()
+                && doubts.leavesOut("block", frame, Message.of("look.block").with("lines", Doubts.named(last)))) {
+            leaveOut(last, LeftOut.Kind.FOOTER);
+        }
+        if (!isCut) {
+            judgeSums();
+        } else if (limit == MAX_ROWS) {
+            refuse("long", Message.of("look.too-long").with("max", MAX_ROWS));
+        }
+    }
+
+    private void judgeSums() throws UnreadableFileException {
+        List<Line> sums = SumRows.among(lines);
+        if (!sums.isEmpty()
+                && doubts.leavesOut("sums", frame, Message.of("look.sums").with("lines", Doubts.named(sums)))) {
+            leaveOut(sums, LeftOut.Kind.SUBTOTAL);
+        }
+    }
+
+    private void refuse(String subject, Message text) throws UnreadableFileException {
+        doubts.recommendRefusal(Question.Kind.SECOND_TABLE, subject, frame.scope(), text);
+    }
+
+    private void leaveOut(List<Line> others, LeftOut.Kind kind) {
+        others.forEach(line -> leftOut.put(line.number(), kind));
+        lines.removeIf(line -> leftOut.containsKey(line.number()));
+    }
+}

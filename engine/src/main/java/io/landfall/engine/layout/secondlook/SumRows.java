@@ -1,0 +1,151 @@
+package io.landfall.engine.layout.secondlook;
+
+import io.landfall.engine.layout.secondlook.Figures.Line;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Finds rows that are the sums of their neighbours, by the numbers alone. Rows go onto a stack, and a sum takes the place of its
+ * parts there, so that sums of sums are found too. Sums above their parts are found by reading upwards.
+ */
+final class SumRows {
+
+    /** The {@link Amounts#evidence} that sums need together, if they account for most rows. */
+    private static final double MIN_TOGETHER = 3;
+
+    /** What a sum needs among rows that have none. */
+    private static final double MIN_ALONE = 8;
+
+    /** What a sum needs whose parts don't begin at the start or at another sum. */
+    private static final double MIN_ADRIFT = 3;
+
+    /** Each further sum had several places at which chance could have made it. */
+    private static final double COST = 0.8;
+
+    /** Limits the time for sparse columns. Longer groups must begin at the start or after another sum. */
+    private static final int MAX_STEPS = 500;
+
+    private final Amounts amounts;
+    private final boolean takesSingles;
+    private final List<Line> stack = new ArrayList<>();
+
+    /** The places on the stack that hold sums. */
+    private final BitSet sums = new BitSet();
+
+    /** For each column the sum of the stack below each place. */
+    private final double[][] below;
+
+    private final List<Line> found = new ArrayList<>();
+    private final List<Line> certain = new ArrayList<>();
+    private double evidence;
+    private int singles;
+
+    private SumRows(List<Line> lines, Amounts amounts, boolean takesSingles) {
+        this.amounts = amounts;
+        this.takesSingles = takesSingles;
+        this.below = new double[amounts.columns()][lines.size() + 1];
+        lines.forEach(this::take);
+    }
+
+    /** Those among some rows, in their order. */
+    static List<Line> among(List<Line> rows) {
+        List<Line> lines = new ArrayList<>(rows);
+        lines.removeIf(line -> !line.hasNumbers());
+        if (lines.size() < 3) {
+            return List.of();
+        }
+        Amounts amounts = new Amounts(lines);
+        SumRows down = scan(lines, amounts);
+        Collections.reverse(lines);
+        SumRows best = down.or(scan(lines, amounts));
+        boolean coversMost = 3 * (best.stack.size() - best.sums.cardinality()) <= lines.size()
+                && 4 * best.singles <= 3 * best.found.size();
+        return (coversMost && best.evidence >= MIN_TOGETHER ? best.found : best.certain)
+                .stream().sorted(Comparator.comparingLong(Line::number)).toList();
+    }
+
+    /** Two equal rows are a group of one item, or two items. The other sums decide. */
+    private static SumRows scan(List<Line> lines, Amounts amounts) {
+        SumRows scanned = new SumRows(lines, amounts, true);
+        return scanned.singles == 0 ? scanned : scanned.or(new SumRows(lines, amounts, false));
+    }
+
+    private SumRows or(SumRows other) {
+        return other.evidence > evidence ? other : this;
+    }
+
+    private void take(Line line) {
+        int afterSum = sums.length();
+        boolean isSum = replaces(line, afterSum) || (afterSum > 0 && replaces(line, 0));
+        int lowest = Math.max(0, stack.size() - MAX_STEPS);
+        for (int from = stack.size() - 1; !isSum && from >= lowest && hasRoom(line, from + 1); from--) {
+            isSum = replaces(line, from);
+        }
+        int place = stack.size();
+        for (int column = 0; column < below.length; column++) {
+            below[column][place + 1] = below[column][place] + amounts.of(line, column);
+        }
+        sums.set(place, isSum);
+        stack.add(line);
+    }
+
+    private double sum(int from, int column) {
+        return below[column][stack.size()] - below[column][from];
+    }
+
+    /** Whether a row may be the sum of more than the rows from a place on. */
+    private boolean hasRoom(Line line, int from) {
+        if (!hasTimeOf(line, from - 1)) {
+            return false;
+        }
+        int balance = 0;
+        for (int column = 0; column < below.length; column++) {
+            double whole = Math.abs(amounts.of(line, column));
+            balance += whole == 0 ? 0 : Math.abs(sum(from, column)) < whole ? 3 : -1;
+        }
+        return balance > 0;
+    }
+
+    /** A payment may have the sum of earlier invoices, but it has a day of its own. */
+    private boolean hasTimeOf(Line line, int place) {
+        return line.time() == 0 || line.time() == stack.get(place).time();
+    }
+
+    /** Removes the rows from a place on, if a row is their sum. Beside sums it may have prices, shares and codes. */
+    private boolean replaces(Line line, int from) {
+        int count = stack.size() - from;
+        boolean isAnchored = from == sums.length() || from == 0 || sums.get(from);
+        if (count == 0 || (count == 1 && !(takesSingles && isAnchored)) || !hasTimeOf(line, from)) {
+            return false;
+        }
+        int filled = 0;
+        int matches = 0;
+        for (int column = 0; column < below.length; column++) {
+            double whole = amounts.of(line, column);
+            filled += whole == 0 ? 0 : 1;
+            matches += whole != 0 && Amounts.agree(whole, sum(from, column), count) ? 1 : 0;
+        }
+        if (matches == 0 || (count == 1 ? 2 * matches <= filled : 3 * matches < filled)) {
+            return false;
+        }
+        List<Line> parts = stack.subList(from, stack.size());
+        double digits = amounts.evidence(line, parts) - (filled - matches) / 2.0;
+        if (count == 1) {
+            singles++;
+        } else if (digits > (isAnchored ? 0 : MIN_ADRIFT)) {
+            evidence += digits - (isAnchored ? COST : MIN_ADRIFT);
+        } else {
+            return false;
+        }
+        found.add(line);
+        if (digits >= MIN_ALONE) {
+            certain.add(line);
+        }
+        sums.clear(from, stack.size());
+        parts.clear();
+        return true;
+    }
+}
