@@ -27,6 +27,7 @@ final class ColumnsParser {
             ReadingRulesParser.PERCENT,
             FROM_NAME,
             ReadingRulesParser.FROM_SHEET,
+            ReadingRules.FROM_GROUP,
             SendersParser.FROM_SENDER,
             ColumnPositionsParser.POSITION,
             CompanionLimitsParser.MINIMUM_FROM,
@@ -168,6 +169,15 @@ final class ColumnsParser {
         JsonPointer sheet = properties.value(ReadingRulesParser.FROM_SHEET);
         Optional<String> ofFile = fromName(properties.value(FROM_NAME));
         JsonPointer sender = properties.value(SendersParser.FROM_SENDER);
+        JsonPointer group = properties.value(ReadingRules.FROM_GROUP);
+        if (!document.at(group).isMissingNode()) {
+            if (ofFile.isPresent()
+                    || !document.at(sheet).isMissingNode()
+                    || document.at(sender).asBoolean()) {
+                problems.value(group, "contradicts the value from a name; leave one of them out");
+            }
+            return Optional.of("(.*)");
+        }
         if (document.at(sender).asBoolean()) {
             if (ofFile.isPresent() || !document.at(sheet).isMissingNode()) {
                 problems.value(sender, "contradicts the value from a name; leave one of them out");

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param inboxNames names by which files outside of all datasets come here ({@code landfall.inboxNames})
  * @param replacements other texts for cells, of which the first that fits is used ({@code landfall.replace})
  * @param titleUnit the unit that the lines above the header name ({@code landfall.titleUnit})
+ * @param fromGroup the level of groups, from 1, whose names a column holds, by its name ({@code landfall.fromGroup})
  */
 public record ReadingRules(
         Mode mode,
@@ -29,9 +30,13 @@ public record ReadingRules(
         List<String> ignoredColumns,
         List<String> inboxNames,
         List<Replacement> replacements,
-        Optional<String> titleUnit) {
+        Optional<String> titleUnit,
+        Map<String, Integer> fromGroup) {
     /** The property of {@link #titleUnit()}. */
     public static final String TITLE_UNIT = "landfall.titleUnit";
+
+    /** The property of {@link #fromGroup()}. */
+    public static final String FROM_GROUP = "landfall.fromGroup";
 
     /** Only what is declared. */
     public static final ReadingRules STRICT = new ReadingRules(
@@ -55,6 +60,7 @@ public record ReadingRules(
         nullWords = Map.copyOf(nullWords);
         percents = Map.copyOf(percents);
         fromSheet = List.copyOf(fromSheet);
+        fromGroup = Map.copyOf(fromGroup);
         replacements = List.copyOf(replacements);
     }
 
@@ -81,7 +87,8 @@ public record ReadingRules(
                 ignoredColumns,
                 inboxNames,
                 replacements,
-                Optional.empty());
+                Optional.empty(),
+                Map.of());
     }
 
     /**

@@ -35,6 +35,7 @@ final class ReadingRulesParser {
     private final Map<String, Percent> percents = new HashMap<>();
     private final List<Replacement> replacements = new ArrayList<>();
     private final Map<String, String> owners = new HashMap<>();
+    private final Map<String, Integer> fromGroup = new HashMap<>();
     private final List<String> fromSheet = new ArrayList<>();
     private final Map<String, JsonPointer> fromSender = new HashMap<>();
     private Optional<ReadingRules.Unpivot> unpivot = Optional.empty();
@@ -53,7 +54,7 @@ final class ReadingRulesParser {
 
     /** Parses the properties of a column. */
     void add(Column column, CustomProperties properties) {
-        for (String property : List.of(ALIASES, PERCENT, FROM_SHEET)) {
+        for (String property : List.of(ALIASES, PERCENT, FROM_SHEET, ReadingRules.FROM_GROUP)) {
             if (mode == Mode.STRICT && !document.at(properties.value(property)).isMissingNode()) {
                 problems.value(
                         properties.value(property), "has no effect on strict reading; set " + READING + " to ask");
@@ -64,6 +65,13 @@ final class ReadingRulesParser {
         }
         if (document.at(properties.value(SendersParser.FROM_SENDER)).asBoolean()) {
             fromSender.put(column.name(), properties.value(SendersParser.FROM_SENDER));
+        }
+        JsonPointer level = properties.value(ReadingRules.FROM_GROUP);
+        if (!document.at(level).isMissingNode()) {
+            fromGroup.put(column.name(), document.at(level).asInt());
+            if (!(column.type() instanceof ColumnType.Text) || column.position() > 0) {
+                problems.value(level, "is for a column of the type string without a position, in files with a header");
+            }
         }
         List<String> names = texts(properties.value(ALIASES));
         for (String name : names) {
@@ -140,7 +148,8 @@ final class ReadingRulesParser {
                 ignored,
                 inboxNames,
                 replacements,
-                titleUnit);
+                titleUnit,
+                fromGroup);
     }
 
     private List<String> texts(JsonPointer place) {

@@ -11,6 +11,7 @@ import java.util.List;
  * @param header line in which the header starts, from 1; 0 if there is none
  * @param body first line below the header
  * @param skipped the records of the body that are no rows, by their first lines, such as {@code 7,20-22}
+ * @param groups of a sheet: for each level from the top, the line that names each group and its last line, such as {@code 4-9,10-12}
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Lines(
@@ -18,12 +19,19 @@ public record Lines(
         int headerRows,
         long body,
         @JsonSetter(nulls = Nulls.AS_EMPTY) String skipped,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<LeftOut> leftOut) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<LeftOut> leftOut,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> groups) {
     /** For formats in which every record is a row. */
     public static final Lines NONE = new Lines(0, 0, 1, "", List.of());
 
-    /** Copies the list. */
+    /** Copies the lists. */
     public Lines {
         leftOut = List.copyOf(leftOut);
+        groups = List.copyOf(groups);
+    }
+
+    /** Without groups. */
+    public Lines(long header, int headerRows, long body, String skipped, List<LeftOut> leftOut) {
+        this(header, headerRows, body, skipped, leftOut, List.of());
     }
 }

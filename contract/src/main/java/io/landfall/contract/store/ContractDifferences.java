@@ -88,6 +88,7 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
                         .filter(series -> series.dateColumn().equals(name))
                         .map(SeriesRules::date),
                 reading.fromSheet().contains(column.name()),
+                reading.fromGroup().getOrDefault(column.name(), 0),
                 contract.senders().columns().contains(column.name()),
                 reading.unpivot().map(ReadingRules.Unpivot::period).equals(name),
                 reading.unpivot().map(ReadingRules.Unpivot::value).equals(name));

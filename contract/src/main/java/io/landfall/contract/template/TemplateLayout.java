@@ -75,7 +75,8 @@ public final class TemplateLayout {
                         reading.ignoredColumns(),
                         reading.inboxNames(),
                         reading.replacements(),
-                        reading.titleUnit()),
+                        reading.titleUnit(),
+                        reading.fromGroup()),
                 contract.senders(),
                 contract.overview());
     }

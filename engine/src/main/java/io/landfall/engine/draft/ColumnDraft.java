@@ -46,6 +46,8 @@ record ColumnDraft(
         CHOICES,
         /** Cells that show a fraction as a percentage. */
         FRACTIONS,
+        /** The name of a group. Such columns are in the order of their levels. */
+        GROUP,
         /** The name of the sheet. */
         SHEET
     }

@@ -64,6 +64,10 @@ public record ContractDraft(String yaml, DatasetContract contract, List<Contract
         return edited(editor -> {
             Edits.apply(List.of(Edit.of("", Attribute.SERIES, Map.of())), editor);
             editor.removeProperty(editor.root(), ReadingRules.TITLE_UNIT);
+            editor.root()
+                    .withArray("/schema/0/properties")
+                    .removeIf(column ->
+                            editor.property(column, ReadingRules.FROM_GROUP).isNumber());
         });
     }
 

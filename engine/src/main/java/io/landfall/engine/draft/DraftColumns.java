@@ -36,10 +36,12 @@ final class DraftColumns {
     private final List<Integer> leftOut = new ArrayList<>();
     private final Questions questions;
     private final boolean hasSheets;
+    private final int levels;
 
     /** Merges the columns of some files, and decides how each file spells its values. The first file gives the order. */
     DraftColumns(List<FileSample> files, Questions questions, Decisions decisions) throws UnreadableFileException {
         this.questions = questions;
+        this.levels = files.stream().mapToInt(FileSample::levels).max().orElse(0);
         this.hasSheets =
                 2 * files.stream().filter(file -> file.tables().size() > 1).count() >= files.size();
         DraftHeaders headers = new DraftHeaders(files, questions);
@@ -169,22 +171,32 @@ final class DraftColumns {
         if (drafts.isEmpty()) {
             throw new UnreadableFileException("empty", Message.of("draft.no-rows"));
         }
-        if (hasSheets && first.dialect().header().present()) {
-            drafts.add(new ColumnDraft(
-                    questions.name(names.column("sheet", position + 1)),
-                    "",
-                    0,
-                    "",
-                    ColumnDraft.DeclaredType.of("string"),
-                    false,
-                    "the name of the sheet",
-                    Values.SHEET,
-                    List.of(),
-                    List.of(),
-                    "",
-                    0));
+        if (first.dialect().header().present()) {
+            for (int level = 0; level < levels; level++) {
+                drafts.add(
+                        withoutField(names.column("category", position + 1), "the group above the row", Values.GROUP));
+            }
+            if (hasSheets) {
+                drafts.add(withoutField(names.column("sheet", position + 1), "the name of the sheet", Values.SHEET));
+            }
         }
         return drafts;
+    }
+
+    private ColumnDraft withoutField(String name, String remark, Values values) {
+        return new ColumnDraft(
+                questions.name(name),
+                "",
+                0,
+                "",
+                ColumnDraft.DeclaredType.of("string"),
+                false,
+                remark,
+                values,
+                List.of(),
+                List.of(),
+                "",
+                0);
     }
 
     /** Other senders often leave out the name of the group above a header. Units and numbers name nothing by themselves. */

@@ -82,7 +82,10 @@ final class DraftWriter {
         line("schema:");
         line("  - name: rows");
         line("    properties:");
-        columns.forEach(this::column);
+        List<ColumnDraft> groups = columns.stream()
+                .filter(column -> column.values() == Values.GROUP)
+                .toList();
+        columns.forEach(column -> column(column, groups.indexOf(column) + 1));
         for (int field : table.format().hasSheets() ? List.<Integer>of() : leftOut) {
             line("      # Field " + field + " has neither a name nor a value, and is left out.");
         }
@@ -147,7 +150,7 @@ final class DraftWriter {
         return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 
-    private void column(ColumnDraft column) {
+    private void column(ColumnDraft column, int level) {
         line("      - name: " + text(column.name()));
         if (!column.header().isEmpty() && !column.header().equals(column.name())) {
             line("        physicalName: " + text(column.header()));
@@ -179,6 +182,9 @@ final class DraftWriter {
         }
         if (!column.nullWords().isEmpty()) {
             properties.add("{property: landfall.nullWords, value: " + list(column.nullWords()) + "}");
+        }
+        if (level > 0) {
+            properties.add("{property: " + ReadingRules.FROM_GROUP + ", value: " + level + "}");
         }
         if (column.values() == Values.SHEET) {
             properties.add("{property: landfall.fromSheet, value: true}");

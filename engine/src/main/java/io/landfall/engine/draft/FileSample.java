@@ -43,6 +43,7 @@ final class FileSample {
     private final List<DraftCompanion> companions;
     private final Optional<LocalDate> dateOfPath;
     private final String series;
+    private int levels;
 
     /** One table; a workbook may have several alike. */
     record Table(FoundTable found, List<ColumnProfile> columns, Excerpt rows) {}
@@ -166,6 +167,7 @@ final class FileSample {
 
     private void add(FoundTable.Opened opened) throws IOException {
         FoundTable table = opened.table();
+        levels = Math.max(levels, opened.levels());
         int width = table.names().size();
         if (width == 0) {
             throw new UnreadableFileException("empty", Message.of("draft.no-rows"));
@@ -248,6 +250,11 @@ final class FileSample {
 
     List<Table> tables() {
         return tables;
+    }
+
+    /** The most levels of groups that one of its tables has. */
+    int levels() {
+        return levels;
     }
 
     /** The first table. */

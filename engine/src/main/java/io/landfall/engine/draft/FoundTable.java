@@ -69,8 +69,14 @@ record FoundTable(
      *
      * @param rows those of data, as far as they are read
      * @param end what is known of the others
+     * @param levels of groups above its rows
      */
-    record Opened(FoundTable table, Grid rows, Excerpt end) {}
+    record Opened(FoundTable table, Grid rows, Excerpt end, int levels) {
+
+        Opened(FoundTable table, Grid rows, Excerpt end) {
+            this(table, rows, end, 0);
+        }
+    }
 
     /** The table of a sheet. */
     static Opened of(FileFormat format, Sheet sheet, SampleSize size, Decisions decisions) throws IOException {
@@ -83,7 +89,10 @@ record FoundTable(
                 sheet.name(),
                 head.parameters());
         Excerpt read = size.isAll() ? NO_END : Excerpt.of(head.body(), size.bytes(), true);
-        return new Opened(table, TableFinder.rows(size.isAll() ? head.body() : read.grid(), head.frame()), read);
+        Grid body = size.isAll() ? head.body() : read.grid();
+        Lines lines = TableFinder.lines(body, head.frame());
+        return new Opened(
+                table, TableFinder.without(body, lines), read, lines.groups().size());
     }
 
     /** The first rows of a text that begins with the {@linkplain #hasPlainHeader plain header} of another table; it needs no search. */

@@ -87,19 +87,23 @@ public final class TableFinder {
 
     /** The rows of data below a frame that was found without a contract. */
     public static Grid rows(Grid body, Frame frame) throws IOException {
-        return without(
-                body,
-                SecondLook.sort(
-                                body,
-                                frame,
-                                frame.shape(),
-                                new Doubts(new Decisions(Map.of(), Decisions.Asker.ASSUME), true),
-                                false)
-                        .account()
-                        .lines(frame));
+        return without(body, lines(body, frame));
     }
 
-    private static Grid without(Grid body, Lines lines) {
+    /** What the lines below such a frame are. */
+    public static Lines lines(Grid body, Frame frame) throws IOException {
+        return SecondLook.sort(
+                        body,
+                        frame,
+                        frame.shape(),
+                        new Doubts(new Decisions(Map.of(), Decisions.Asker.ASSUME), true),
+                        false)
+                .account()
+                .lines(frame);
+    }
+
+    /** The rows of data in a body. */
+    public static Grid without(Grid body, Lines lines) {
         SkippedLines skipped = new SkippedLines(lines.skipped());
         return taker -> body.read(row -> skipped.contains(row.line()) || taker.take(row));
     }

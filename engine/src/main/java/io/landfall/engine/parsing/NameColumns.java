@@ -26,7 +26,12 @@ final class NameColumns implements BatchReader {
         List<Column> columns = context.contract().columns();
         for (int i = 0; i < columns.size(); i++) {
             Optional<String> value = columns.get(i).valueIn(nameFor(columns.get(i), context));
-            if (value.isPresent()) {
+            boolean isRead = context.format().hasSheets()
+                    && context.contract()
+                            .reading()
+                            .fromGroup()
+                            .containsKey(columns.get(i).name());
+            if (value.isPresent() && !isRead) {
                 values.put(i, value.get().getBytes(StandardCharsets.UTF_8));
             }
         }
@@ -40,6 +45,9 @@ final class NameColumns implements BatchReader {
         }
         if (context.contract().senders().columns().contains(column.name())) {
             return context.file().sender().orElse("");
+        }
+        if (context.contract().reading().fromGroup().containsKey(column.name())) {
+            return "";
         }
         return context.contract().reading().fromSheet().contains(column.name())
                 ? context.sheet()

@@ -37,6 +37,7 @@ public final class Vocabulary {
         SURE_TOTAL,
         MEAN,
         STATISTIC,
+        PART,
         IN,
         OF,
         BALANCE,

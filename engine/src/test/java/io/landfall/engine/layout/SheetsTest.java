@@ -214,11 +214,14 @@ class SheetsTest {
 
         assertThat(contract.columns())
                 .extracting(Column::source)
-                .containsExactly("Склад", "Товар", "Партия", "Вид", "Приход шт.", "Приход сумма");
+                .containsExactly("Склад", "Товар", "Партия", "Вид", "Приход шт.", "Приход сумма", "category");
         for (FileFormat format : List.of(FileFormat.XLSX, FileFormat.XLS)) {
             Reading read = Reading.of(contract, form.as(format), Map.of());
             assertThat(read.rows())
-                    .containsExactly("Порт|Чай|п1|опт|1|10.50", "Порт|Соль|п2|опт|2|7.00", "Луг|Рис|п3||4|1.00");
+                    .containsExactly(
+                            "Порт|Чай|п1|опт|1|10.50|Северный округ",
+                            "Порт|Соль|п2|опт|2|7.00|Северный округ",
+                            "Луг|Рис|п3||4|1.00|Северный округ");
             assertThat(read.rejected()).isZero();
             assertThat(read.notes()).contains("Hidden rows are read like the others: 9.");
         }

@@ -4,6 +4,7 @@ import io.landfall.format.record.CellType;
 import io.landfall.format.record.RecordLimits;
 import io.landfall.format.sheet.BookBuilder;
 import io.landfall.format.sheet.NumberStyle;
+import io.landfall.format.sheet.TextStyle;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.xml.XmlPartReader;
 import java.io.IOException;
@@ -24,20 +25,16 @@ final class OdsSheets {
     private final XmlPartReader xml;
     private final OdsStyles styles;
     private final BookBuilder book;
-    private final NavigableMap<Integer, NumberStyle> columnStyles = new TreeMap<>();
+    private final NavigableMap<Integer, Style> columnStyles = new TreeMap<>();
     private int styledColumns;
     private int line;
+    private int outline;
+
+    private record Style(NumberStyle number, TextStyle text) {}
 
     /** Equal cells side by side, each merged over so many rows and columns. */
     private record Cells(
-            int column,
-            int count,
-            int rows,
-            int columns,
-            String type,
-            String value,
-            String formula,
-            NumberStyle style) {}
+            int column, int count, int rows, int columns, String type, String value, String formula, Style style) {}
 
     OdsSheets(XmlPartReader xml, OdsStyles styles, BookBuilder book) {
         this.xml = xml;
@@ -54,14 +51,20 @@ final class OdsSheets {
                 styledColumns = 0;
                 line = 1;
             } else if (xml.starts("table-column") && styledColumns < BookBuilder.MAX_COLUMNS) {
-                columnStyles.put(styledColumns, styles.of(attribute("default-cell-style-name")));
+                columnStyles.put(styledColumns, style(attribute("default-cell-style-name")));
                 styledColumns += xml.count("number-columns-repeated", 1);
+            } else if (xml.starts("table-row-group") || xml.ends("table-row-group")) {
+                outline += xml.isStart() ? 1 : -1;
             } else if (xml.starts("table-row")) {
                 rows();
             } else if (xml.starts("shapes") || xml.starts("dde-links")) {
                 xml.text(0);
             }
         }
+    }
+
+    private Style style(String name) {
+        return new Style(styles.of(name), styles.text(name));
     }
 
     private String attribute(String name) {
@@ -92,6 +95,7 @@ final class OdsSheets {
         book.announce(characters * Math.min(count, BookBuilder.MAX_ROWS));
         for (int i = 0; i < count && !row.isEmpty(); i++) {
             book.row(line + i, hidden);
+            book.outline(outline);
             for (Cells cells : row) {
                 put(cells);
             }
@@ -105,10 +109,10 @@ final class OdsSheets {
         int count = Math.max(1, xml.count("number-columns-repeated", 1));
         int rows = xml.count("number-rows-spanned", 1);
         int columns = xml.count("number-columns-spanned", 1);
-        NumberStyle style = xml.attribute("style-name")
-                .map(styles::of)
+        Style style = xml.attribute("style-name")
+                .map(this::style)
                 .or(() -> Optional.ofNullable(columnStyles.floorEntry(column)).map(Map.Entry::getValue))
-                .orElse(NumberStyle.PLAIN);
+                .orElseGet(() -> new Style(NumberStyle.PLAIN, TextStyle.PLAIN));
         Optional<String> paragraphs = paragraphs();
         String shown = paragraphs.orElse("");
         String stored = switch (type) {
@@ -163,6 +167,7 @@ final class OdsSheets {
     private void put(Cells cells) throws IOException {
         for (int column = cells.column(); column < cells.column() + cells.count(); column++) {
             book.cell(column);
+            book.style(cells.style().text());
             book.merge(book.line(), book.line() + cells.rows() - 1, column, column + cells.columns() - 1);
             if (!cells.formula().isEmpty()) {
                 book.formula(cells.formula());
@@ -170,7 +175,7 @@ final class OdsSheets {
             if (cells.value().isEmpty()) {
                 book.noValue();
             } else {
-                value(cells.type(), cells.value(), cells.style());
+                value(cells.type(), cells.value(), cells.style().number());
             }
         }
     }

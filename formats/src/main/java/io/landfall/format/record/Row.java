@@ -48,6 +48,11 @@ public record Row(long line, List<String> cells, boolean misquoted, boolean ende
         return cells instanceof TypedCells typed && typed.hasSum();
     }
 
+    /** What sets it apart on its sheet. */
+    public RowMarks marks() {
+        return cells instanceof TypedCells typed ? typed.marks() : RowMarks.NONE;
+    }
+
     /** Whether it is one text across several columns of a sheet. */
     public boolean isBanner() {
         return cells instanceof TypedCells typed && typed.isMergedAcross() && filled() == 1;

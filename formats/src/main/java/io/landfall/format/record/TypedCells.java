@@ -19,4 +19,7 @@ public abstract class TypedCells extends AbstractList<String> {
 
     /** Whether all cells are formulas. */
     public abstract boolean isCalculated();
+
+    /** What sets the row apart. */
+    public abstract RowMarks marks();
 }

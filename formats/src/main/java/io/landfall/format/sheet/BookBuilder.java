@@ -3,6 +3,7 @@ package io.landfall.format.sheet;
 import io.landfall.contract.message.Message;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.RecordLimits;
+import io.landfall.format.record.RowMarks;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
@@ -57,6 +58,11 @@ public final class BookBuilder {
     private int line;
     private int lastColumn;
     private int flags;
+    private TextStyle textStyle = TextStyle.PLAIN;
+    private int rowCells;
+    private int outline;
+    private int indent;
+    private boolean isRowBold;
     private boolean isRowHidden;
     private boolean from1904;
     private boolean recalculates;
@@ -166,6 +172,14 @@ public final class BookBuilder {
         used += StoredCell.HEAD;
         lastColumn = -1;
         flags = 0;
+        rowCells = 0;
+        outline = 0;
+        indent = 0;
+    }
+
+    /** Sets the level of the current row in the outline. A negative one is none. */
+    public void outline(int level) {
+        outline = Math.max(0, level);
     }
 
     /** The column of the current cell; -1 before the first of a row. */
@@ -180,6 +194,12 @@ public final class BookBuilder {
         }
         lastColumn = column;
         flags = 0;
+        textStyle = TextStyle.PLAIN;
+    }
+
+    /** Sets the style of the current cell, before its value. */
+    public void style(TextStyle style) {
+        textStyle = style;
     }
 
     /** Says that the current cell is calculated, and whether it adds up cells above it. */
@@ -248,6 +268,14 @@ public final class BookBuilder {
         if (length == 0) {
             return;
         }
+        isRowBold = rowCells == 0 ? textStyle.bold() : isRowBold;
+        if (++rowCells <= 2 && type == CellType.TEXT) {
+            int spaces = 0;
+            while (spaces < length && utf8[offset + spaces] == ' ') {
+                spaces++;
+            }
+            indent = Math.max(indent, spaces == length ? 0 : textStyle.indent() + spaces);
+        }
         boolean isCut = used - rowStart + length > MAX_ROW_BYTES;
         int kept = isCut ? 1 : length;
         int end = used + StoredCell.HEAD + kept;
@@ -279,6 +307,7 @@ public final class BookBuilder {
     private void endRow() {
         if (used > rowStart + StoredCell.HEAD) {
             StoredCell.putRow(block, rowStart, line, used - rowStart - StoredCell.HEAD);
+            StoredCell.mark(block, rowStart, new RowMarks(outline, indent, isRowBold));
             sheet.lines.set(line);
             sheet.hiddenLines.set(line, isRowHidden);
         } else {

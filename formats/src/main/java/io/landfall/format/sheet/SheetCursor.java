@@ -103,6 +103,7 @@ final class SheetCursor {
         repeated.values().forEach(each -> all.put(each.cell()));
         all.put(block, start + StoredCell.HEAD, end - start - StoredCell.HEAD);
         StoredCell.putRow(all.array(), 0, line(), all.capacity() - StoredCell.HEAD);
+        StoredCell.mark(all.array(), 0, StoredCell.marks(block, start));
         return new SheetRow(sheet, all.array(), 0, fieldOfColumn, fields);
     }
 }

@@ -7,6 +7,7 @@ import io.landfall.format.record.RecordReader;
 import io.landfall.format.record.RecordSink;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ public final class SheetRecords implements RecordReader {
     private final Header header;
     private final CellValues[] columns;
     private final Filter filter;
+    private final List<GroupColumn> groups = new ArrayList<>();
     private boolean closed;
 
     /** What the header says, with its names by column. */
@@ -55,7 +57,7 @@ public final class SheetRecords implements RecordReader {
                 names.put(column, contract.columns().get(fieldOfColumn[column]).source());
             }
         }
-        return new SheetRecords(
+        SheetRecords records = new SheetRecords(
                 book,
                 new SheetCursor(sheet, fieldOfColumn, table.lines().body(), true),
                 new Header(names, List.of(), List.of()),
@@ -63,6 +65,8 @@ public final class SheetRecords implements RecordReader {
                         .map(column -> CellValues.of(contract, column, table, sheet.from1904))
                         .toList(),
                 (line, row) -> !skipped.test(line));
+        records.groups.addAll(GroupColumn.of(contract, table));
+        return records;
     }
 
     @Override
@@ -91,6 +95,8 @@ public final class SheetRecords implements RecordReader {
             kept += row.bytes();
             if (filter.isRecord(rows.line(), row)) {
                 emit(row, sink);
+            } else {
+                groups.forEach(group -> group.see(rows.line(), row));
             }
         }
         return true;
@@ -113,6 +119,9 @@ public final class SheetRecords implements RecordReader {
             if (row.places[field] != 0) {
                 columns[field].emit(row, field, sink);
             }
+        }
+        for (GroupColumn group : groups) {
+            group.emit(rows.line(), sink);
         }
         sink.end(() -> row.json(header.names()));
     }

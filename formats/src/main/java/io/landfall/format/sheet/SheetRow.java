@@ -5,6 +5,7 @@ import io.landfall.format.record.CellType;
 import io.landfall.format.record.JsonWriter;
 import io.landfall.format.record.RecordLimits;
 import io.landfall.format.record.Row;
+import io.landfall.format.record.RowMarks;
 import io.landfall.format.record.TypedCells;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -112,6 +113,11 @@ final class SheetRow extends TypedCells {
     @Override
     public boolean isCalculated() {
         return (flagsOfAll & StoredCell.CALCULATED) != 0;
+    }
+
+    @Override
+    public RowMarks marks() {
+        return StoredCell.marks(data, start);
     }
 
     int bytes() {

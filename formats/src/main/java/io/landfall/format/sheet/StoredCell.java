@@ -1,6 +1,7 @@
 package io.landfall.format.sheet;
 
 import io.landfall.format.record.CellType;
+import io.landfall.format.record.RowMarks;
 import io.landfall.format.text.EightBytes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -8,7 +9,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The bytes of a block. A row is its number and its length, four bytes each, and then its cells. A cell is its column (two
+ * The bytes of a block. A row is its number with its marks, and its length, four bytes each, and then its cells. A cell is its column (two
  * bytes), type, flags, the length of its text (four bytes), and that text in UTF-8.
  */
 final class StoredCell {
@@ -25,6 +26,12 @@ final class StoredCell {
     /** Flag of the cell that stands for the rest of a row that is too long. */
     static final int CUT = 4;
 
+    /** Above the number of a row, one bit is for bold type, three are for the outline and six for the indent. */
+    private static final int LINE_BITS = 21;
+
+    private static final int MAX_OUTLINE = 7;
+    private static final int MAX_INDENT = 63;
+
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final CellType[] TYPES = CellType.values();
 
@@ -39,8 +46,21 @@ final class StoredCell {
         putRow(data, at, column | (type.ordinal() << 16) | (flags << 24), length);
     }
 
+    /** Adds marks to a row that was put. */
+    static void mark(byte[] data, int at, RowMarks marks) {
+        long bits = (marks.bold() ? 1L : 0L)
+                | ((long) Math.min(marks.outline(), MAX_OUTLINE) << 1)
+                | ((long) Math.min(marks.indent(), MAX_INDENT) << 4);
+        WORDS.set(data, at, EightBytes.at(data, at) | (bits << LINE_BITS));
+    }
+
+    static RowMarks marks(byte[] data, int at) {
+        int bits = (int) EightBytes.at(data, at) >>> LINE_BITS;
+        return bits == 0 ? RowMarks.NONE : new RowMarks((bits >> 1) & MAX_OUTLINE, bits >> 4, (bits & 1) != 0);
+    }
+
     static int line(byte[] data, int at) {
-        return (int) EightBytes.at(data, at);
+        return (int) EightBytes.at(data, at) & ((1 << LINE_BITS) - 1);
     }
 
     static int length(byte[] data, int at) {

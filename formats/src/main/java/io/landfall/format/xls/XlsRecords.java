@@ -6,6 +6,7 @@ import io.landfall.format.sheet.BookBuilder;
 import io.landfall.format.sheet.BookFormat;
 import io.landfall.format.sheet.NumberStyle;
 import io.landfall.format.sheet.SharedTexts;
+import io.landfall.format.sheet.TextStyle;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -33,6 +34,7 @@ import org.apache.poi.hssf.record.DateWindow1904Record;
 import org.apache.poi.hssf.record.EOFRecord;
 import org.apache.poi.hssf.record.ExtendedFormatRecord;
 import org.apache.poi.hssf.record.FilePassRecord;
+import org.apache.poi.hssf.record.FontRecord;
 import org.apache.poi.hssf.record.FormatRecord;
 import org.apache.poi.hssf.record.FormulaRecord;
 import org.apache.poi.hssf.record.LabelRecord;
@@ -72,6 +74,7 @@ final class XlsRecords {
     private static final int MAX_WAITING = 300_000;
 
     private static final int MAX_STYLES = 1 << 16;
+    private static final int BOLD_WEIGHT = 600;
 
     private final BookBuilder book;
     private final Queue<BoundSheetRecord> sheets =
@@ -81,9 +84,13 @@ final class XlsRecords {
     private final NavigableMap<Long, Cell> waiting = new TreeMap<>();
     private final List<CellRangeAddress> merges = new ArrayList<>();
     private final BitSet hidden = new BitSet();
+    private final Map<Integer, Integer> outlines = new HashMap<>();
+    private final BitSet boldFonts = new BitSet();
+    private final List<TextStyle> textStyles = new ArrayList<>();
     private final SharedTexts strings = new SharedTexts();
     private long lastPlace = -1;
     private int depth;
+    private int fonts;
     private boolean inSheet;
     private boolean isEncrypted;
 
@@ -135,6 +142,7 @@ final class XlsRecords {
             case BOFRecord.sid -> begin(new BOFRecord(in));
             case EOFRecord.sid -> end();
             case SSTRecord.sid -> readStrings(in);
+            case FontRecord.sid -> readFont(in);
             case RecalcIdRecord.sid -> isCalculated = true;
             case LabelRecord.sid, RICH_LABEL -> take(new LabelRecord(in));
             case RKRecord.sid -> take(RecordFactory.convertToNumberRecord(new RKRecord(in)));
@@ -166,6 +174,14 @@ final class XlsRecords {
         while (strings.count() < count
                 && (in.remaining() > 0 || (in.hasNextRecord() && in.getNextSid() == ContinueRecord.sid))) {
             strings.add(new UnicodeString(in).getString());
+        }
+    }
+
+    /** The weight is the fourth of its numbers. No font has the index 4. */
+    private void readFont(RecordInputStream in) {
+        if (fonts < MAX_STYLES) {
+            boldFonts.set(fonts, in.remaining() >= Long.BYTES && (in.readLong() >>> 48) >= BOLD_WEIGHT);
+            fonts += fonts == 3 ? 2 : 1;
         }
     }
 
@@ -203,6 +219,7 @@ final class XlsRecords {
         }
         merges.clear();
         hidden.clear();
+        outlines.clear();
         inSheet = false;
     }
 
@@ -214,6 +231,7 @@ final class XlsRecords {
             formats.put(format.getIndexCode(), NumberStyle.ofCode(format.getFormatString()));
         } else if (next instanceof ExtendedFormatRecord style && formatOfStyle.size() < MAX_STYLES) {
             formatOfStyle.add((int) style.getFormatIndex());
+            textStyles.add(new TextStyle(boldFonts.get(Short.toUnsignedInt(style.getFontIndex())), style.getIndent()));
         } else if (next instanceof DateWindow1904Record calendar) {
             book.from1904(calendar.getWindowing() == 1);
         }
@@ -228,6 +246,7 @@ final class XlsRecords {
             waiting.computeIfPresent(lastPlace, (place, cell) -> new Cell(cell.value(), result.getString()));
         } else if (next instanceof RowRecord row) {
             hidden.set(row.getRowNumber(), row.getZeroHeight());
+            outlines.put(row.getRowNumber(), (int) row.getOutlineLevel());
         } else if (next instanceof MergeCellsRecord ranges) {
             IntStream.range(0, ranges.getNumAreas()).mapToObj(ranges::getAreaAt).forEach(merges::add);
             if (merges.size() > BookBuilder.MAX_MERGES) {
@@ -242,8 +261,11 @@ final class XlsRecords {
             CellValueRecordInterface value = cell.value();
             if (value.getRow() + 1 != book.line()) {
                 book.row(value.getRow() + 1, hidden.get(value.getRow()));
+                book.outline(outlines.getOrDefault(value.getRow(), 0));
             }
             book.cell(value.getColumn());
+            int style = Short.toUnsignedInt(value.getXFIndex());
+            book.style(style < textStyles.size() ? textStyles.get(style) : TextStyle.PLAIN);
             if (value instanceof NumberRecord number) {
                 number(number.getValue(), value);
             } else if (value instanceof LabelSSTRecord label) {

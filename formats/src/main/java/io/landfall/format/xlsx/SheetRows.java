@@ -43,6 +43,7 @@ final class SheetRows {
 
     private void readRow(XmlPartReader xml) throws IOException {
         book.row(xml.attribute("r").map(SheetRows::integer).orElse(book.line() + 1), xml.flag("hidden"));
+        book.outline(xml.attribute("outlineLevel").map(SheetRows::integer).orElse(0));
         while (xml.next() && !xml.ends("row")) {
             if (xml.starts("c")) {
                 readCell(xml);
@@ -54,6 +55,7 @@ final class SheetRows {
         book.cell(xml.attribute("r").map(SheetRows::column).orElse(book.column() + 1));
         String type = xml.attribute("t").orElse("n");
         int style = xml.attribute("s").map(SheetRows::integer).orElse(0);
+        book.style(formats.text(style));
         Optional<String> value = Optional.empty();
         while (xml.next() && !xml.ends("c")) {
             if (xml.starts("v")) {

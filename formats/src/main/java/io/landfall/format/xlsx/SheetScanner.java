@@ -16,6 +16,7 @@ final class SheetScanner {
     private static final Token ROW = Token.of("<row");
     private static final Token ROW_END = Token.of("</row>");
     private static final Token HIDDEN = Token.of(" hidden=\"");
+    private static final Token OUTLINE = Token.of(" outlineLevel=\"");
     private static final Token ONE = Token.of("1\"");
     private static final Token TRUE = Token.of("true\"");
     private static final Token ZERO = Token.of("0\"");
@@ -69,9 +70,12 @@ final class SheetScanner {
         xml.expect(ROW);
         int line = book.line() + 1;
         boolean hidden = false;
+        int outline = 0;
         while (true) {
             if (xml.take(REFERENCE)) {
                 line = quotedInteger();
+            } else if (xml.take(OUTLINE)) {
+                outline = quotedInteger();
             } else if (xml.take(HIDDEN)) {
                 hidden = xml.take(ONE) || xml.take(TRUE);
                 UnusualXmlException.unless(hidden || xml.take(FALSE) || xml.take(ZERO));
@@ -81,6 +85,7 @@ final class SheetScanner {
         }
         boolean isEmpty = xml.closeTag();
         book.row(line, hidden);
+        book.outline(outline);
         if (!isEmpty) {
             for (xml.skipSpace(); xml.take(CELL); xml.skipSpace()) {
                 cell();
@@ -112,6 +117,7 @@ final class SheetScanner {
         }
         boolean isEmpty = xml.closeTag();
         book.cell(column);
+        book.style(formats.text(style));
         if (!isEmpty) {
             xml.skipSpace();
             if (xml.take(FORMULA)) {

@@ -36,6 +36,9 @@ public final class NewProperties {
             found.add("landfall.overview (last, means, per)");
         }
         contract.reading().titleUnit().ifPresent(unit -> found.add(ReadingRules.TITLE_UNIT));
+        if (!contract.reading().fromGroup().isEmpty()) {
+            found.add(ReadingRules.FROM_GROUP);
+        }
         return found;
     }
 }

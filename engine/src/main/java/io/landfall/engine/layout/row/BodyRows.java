@@ -59,8 +59,9 @@ public final class BodyRows {
      *
      * @param leftOut the lines that it has found to be no rows
      * @param rows receives each row of data
+     * @param groups receives each line that is left out as the name of a group
      */
-    public record Review(Map<Long, Kind> leftOut, Consumer<Row> rows) {}
+    public record Review(Map<Long, Kind> leftOut, Consumer<Row> rows, Consumer<Row> groups) {}
 
     private BodyRows(
             Frame frame,
@@ -136,6 +137,7 @@ public final class BodyRows {
                 || (form.isBeside(row) && !decisions.neverWaits())) {
             account.skip(row, Kind.FOOTER);
         } else if (groupSums.contains(row.line())) {
+            review.groups().accept(row);
             account.skip(row, Kind.SUBTOTAL);
             totals.mark();
         } else if (isRepeatedHeader(row)) {
@@ -310,6 +312,7 @@ public final class BodyRows {
             Row row = loose.row();
             if (isHeading(loose)) {
                 hasHeadings = true;
+                review.groups().accept(row);
                 account.skip(row, Kind.GROUP_HEADING);
                 totals.mark();
             } else if (row.text(0).startsWith("#") && row.size() < shape.width()) {

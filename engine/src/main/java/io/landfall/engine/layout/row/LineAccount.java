@@ -26,6 +26,7 @@ public final class LineAccount {
     private final Map<Kind, LeftOut> kinds = new EnumMap<>(Kind.class);
     private final Map<Kind, String> examples = new EnumMap<>(Kind.class);
     private final NavigableMap<Long, Long> skipped = new TreeMap<>();
+    private List<String> groups = List.of();
 
     /** Leaves a record of the body out. */
     void skip(Row row, Kind kind) throws UnreadableFileException {
@@ -98,13 +99,19 @@ public final class LineAccount {
                 LongStream.range(from, to).limit(LeftOut.MAX_NAMED).boxed().toList());
     }
 
+    /** Sets {@link Lines#groups()}. */
+    public void groups(List<String> levels) {
+        groups = levels;
+    }
+
     public Lines lines(Frame frame) {
         return new Lines(
                 frame.header().isEmpty() ? 0 : frame.firstLine(),
                 frame.header().size(),
                 frame.bodyLine(),
                 SkippedLines.notation(skipped),
-                List.copyOf(kinds.values()));
+                List.copyOf(kinds.values()),
+                groups);
     }
 
     /** A note for each kind, except those that the contract declares. */

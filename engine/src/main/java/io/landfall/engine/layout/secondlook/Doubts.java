@@ -19,7 +19,10 @@ public record Doubts(Decisions decisions, boolean asks) {
 
     /** For a file of a contract. */
     public static Doubts of(Terms terms) {
-        return new Doubts(terms.decisions(), Growth.isAllowedBy(terms.contract()));
+        return new Doubts(
+                terms.decisions(),
+                Growth.isAllowedBy(terms.contract())
+                        || !terms.contract().reading().fromGroup().isEmpty());
     }
 
     /** Whether the answer is another one than {@link Totals#KEEP}, which is what earlier releases did. */

@@ -6,6 +6,7 @@ import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.Row;
+import io.landfall.format.record.RowMarks;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -26,9 +27,16 @@ final class Figures {
      * @param label its first cell
      * @param values NaN where it has no number
      * @param time equal for rows of the same time; 0 if it has none
+     * @param filled how many cells it has
+     * @param isGroup whether it is already left out as the name of a group
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Line(long number, String label, double[] values, long time) {
+    record Line(long number, String label, double[] values, long time, int filled, RowMarks marks, boolean isGroup) {
+
+        /** Of which only the values are known. */
+        Line(long number, double[] values, long time) {
+            this(number, "", values, time, values.length, RowMarks.NONE, false);
+        }
 
         boolean hasNumbers() {
             for (double value : values) {
@@ -61,12 +69,22 @@ final class Figures {
     }
 
     Line of(Row row) {
+        return of(row, false);
+    }
+
+    Line of(Row row, boolean isGroup) {
         double[] values = new double[fields.length];
         for (int column = 0; column < values.length; column++) {
             values[column] = number(row, fields[column]);
         }
         return new Line(
-                row.line(), label(row), values, time < 0 ? 0 : row.text(time).hashCode());
+                row.line(),
+                label(row),
+                values,
+                time < 0 ? 0 : row.text(time).hashCode(),
+                row.isOfSheet() ? row.filled() : row.size(),
+                row.marks(),
+                isGroup);
     }
 
     static String label(Row row) {

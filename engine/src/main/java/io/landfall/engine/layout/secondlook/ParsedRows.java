@@ -37,7 +37,7 @@ public interface ParsedRows {
             for (int column = 0; column < fields.length; column++) {
                 values[column] = value(row, fields[column]);
             }
-            lines.add(new Line(row, "", values, time < 0 ? 0 : (long) value(row, time)));
+            lines.add(new Line(row, values, time < 0 ? 0 : (long) value(row, time)));
         }
         return !SumRows.among(lines).isEmpty();
     }

@@ -14,10 +14,12 @@ import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Watches the rows of a body while they are sorted, so that a clean table needs no further pass. If some turn out to be no rows,
@@ -38,6 +40,7 @@ public final class SecondLook {
     private final LastBlock block;
     private final List<Line> lines = new ArrayList<>();
     private final Map<Long, LeftOut.Kind> leftOut = new HashMap<>();
+    private List<String> levels = List.of();
     private int limit = FIRST_ROWS;
     private boolean isCut;
 
@@ -54,29 +57,47 @@ public final class SecondLook {
             throws IOException {
         SecondLook look = new SecondLook(frame, shape, doubts);
         Decisions provisional = doubts.decisions().provisional();
-        BodyRows.Sorted sorted =
-                BodyRows.sort(body, frame, shape, provisional, sampled, new BodyRows.Review(Map.of(), look::add));
+        BodyRows.Sorted sorted = BodyRows.sort(
+                body, frame, shape, provisional, sampled, new BodyRows.Review(Map.of(), look::add, look::addGroup));
         look.judge();
         if (!look.leftOut.isEmpty() || !provisional.isUntouched()) {
             sorted = BodyRows.sort(
-                    body, frame, shape, doubts.decisions(), sampled, new BodyRows.Review(look.leftOut, row -> {}));
+                    body,
+                    frame,
+                    shape,
+                    doubts.decisions(),
+                    sampled,
+                    new BodyRows.Review(look.leftOut, row -> {}, row -> {}));
         }
+        sorted.account().groups(look.levels);
         return sorted;
     }
 
     private void add(Row row) {
         block.add(row);
+        collect(row, false);
+    }
+
+    private void addGroup(Row row) {
+        if (row.isOfSheet()) {
+            collect(row, true);
+        }
+    }
+
+    private void collect(Row row, boolean isGroup) {
         if (!isCut && lines.size() == FIRST_ROWS && isDoubtful()) {
             limit = MAX_ROWS;
         }
         isCut = lines.size() == limit;
         if (!isCut) {
-            lines.add(figures.of(row));
+            lines.add(figures.of(row, isGroup));
         }
     }
 
     private boolean isDoubtful() {
-        return !SumRows.among(lines).isEmpty();
+        return !lines.get(0).marks().equals(lines.get(1).marks())
+                || Hierarchy.of(lines).isPresent()
+                || !SumRows.among(lines).isEmpty();
     }
 
     private void judge() throws UnreadableFileException {
@@ -93,10 +114,27 @@ public final class SecondLook {
             leaveOut(last, LeftOut.Kind.FOOTER);
         }
         if (!isCut) {
+            judgeGroups();
             judgeSums();
         } else if (limit == MAX_ROWS) {
             refuse("long", Message.of("look.too-long").with("max", MAX_ROWS));
         }
+    }
+
+    private void judgeGroups() throws UnreadableFileException {
+        lines.sort(Comparator.comparingLong(Line::number));
+        GroupLines found = GroupLines.settle(lines, frame, doubts);
+        levels = Group.notation(found.groups());
+        List<Line> heads = found.groups().stream().map(Group::head).toList();
+        if (!found.parts().isEmpty() || !heads.stream().allMatch(Line::isGroup)) {
+            Stream.concat(
+                            heads.stream(),
+                            lines.stream().filter(line -> line.isGroup() || Hierarchy.isOnlyIntroduction(line)))
+                    .forEach(line -> leftOut.put(
+                            line.number(), line.hasNumbers() ? LeftOut.Kind.SUBTOTAL : LeftOut.Kind.GROUP_HEADING));
+            leaveOut(found.parts(), LeftOut.Kind.FOOTER);
+        }
+        lines.removeIf(Line::isGroup);
     }
 
     private void judgeSums() throws UnreadableFileException {

@@ -25,11 +25,15 @@ final class SumRows {
     /** Each further sum had several places at which chance could have made it. */
     private static final double COST = 0.8;
 
+    /** What it proves that a sum is bold and its parts are not. */
+    private static final double BOLD = 2;
+
     /** Limits the time for sparse columns. Longer groups must begin at the start or after another sum. */
     private static final int MAX_STEPS = 500;
 
     private final Amounts amounts;
     private final boolean takesSingles;
+    private final boolean takesWeak;
     private final List<Line> stack = new ArrayList<>();
 
     /** The places on the stack that hold sums. */
@@ -42,8 +46,10 @@ final class SumRows {
     private final List<Line> certain = new ArrayList<>();
     private double evidence;
     private int singles;
+    private boolean hasWeak;
 
-    private SumRows(List<Line> lines, Amounts amounts, boolean takesSingles) {
+    private SumRows(List<Line> lines, Amounts amounts, boolean takesSingles, boolean takesWeak) {
+        this.takesWeak = takesWeak;
         this.amounts = amounts;
         this.takesSingles = takesSingles;
         this.below = new double[amounts.columns()][lines.size() + 1];
@@ -67,14 +73,22 @@ final class SumRows {
                 .stream().sorted(Comparator.comparingLong(Line::number)).toList();
     }
 
-    /** Two equal rows are a group of one item, or two items. The other sums decide. */
+    /** An item may have the sum of its neighbours in one column by chance, and so hide the true sum. */
     private static SumRows scan(List<Line> lines, Amounts amounts) {
-        SumRows scanned = new SumRows(lines, amounts, true);
-        return scanned.singles == 0 ? scanned : scanned.or(new SumRows(lines, amounts, false));
+        SumRows scanned = scan(lines, amounts, true);
+        return scanned.hasWeak ? scanned.or(scan(lines, amounts, false)) : scanned;
+    }
+
+    /** Two equal rows are a group of one item, or two items. The other sums decide. */
+    private static SumRows scan(List<Line> lines, Amounts amounts, boolean takesWeak) {
+        SumRows scanned = new SumRows(lines, amounts, true, takesWeak);
+        return scanned.singles == 0 ? scanned : scanned.or(new SumRows(lines, amounts, false, takesWeak));
     }
 
     private SumRows or(SumRows other) {
-        return other.evidence > evidence ? other : this;
+        SumRows better = other.evidence > evidence ? other : this;
+        better.hasWeak = hasWeak || other.hasWeak;
+        return better;
     }
 
     private void take(Line line) {
@@ -132,10 +146,13 @@ final class SumRows {
             return false;
         }
         List<Line> parts = stack.subList(from, stack.size());
-        double digits = amounts.evidence(line, parts) - (filled - matches) / 2.0;
+        double digits = amounts.evidence(line, parts)
+                - (filled - matches) / 2.0
+                + (line.marks().bold() && !parts.get(0).marks().bold() ? BOLD : 0);
         if (count == 1) {
             singles++;
-        } else if (digits > (isAnchored ? 0 : MIN_ADRIFT)) {
+        } else if (digits > (isAnchored && takesWeak ? 0 : MIN_ADRIFT)) {
+            hasWeak |= digits <= MIN_ADRIFT;
             evidence += digits - (isAnchored ? COST : MIN_ADRIFT);
         } else {
             return false;

@@ -18,7 +18,7 @@ class SumRowsTest {
     private final Random random = new Random(1);
 
     private static Line line(int number, double... values) {
-        return new Line(number, "", values, 0);
+        return new Line(number, values, 0);
     }
 
     @Test

@@ -1,0 +1,67 @@
+package io.landfall.format.sheet;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.reading.Table;
+import io.landfall.format.record.CellType;
+import io.landfall.format.record.RecordSink;
+import io.landfall.format.record.Row;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Gives each row of a sheet the name of its group at one level. The layout has only the lines of the groups. */
+final class GroupColumn {
+
+    private static final int MAX_NAME_LENGTH = 1_000;
+
+    private final int column;
+    private final Map<Integer, Integer> lastLines = new HashMap<>();
+    private byte[] name = new byte[0];
+    private int lastLine;
+
+    private GroupColumn(int column, String spans) {
+        this.column = column;
+        for (String span : spans.split(",", -1)) {
+            String[] ends = span.split("-", -1);
+            lastLines.put(Integer.valueOf(ends[0]), Integer.valueOf(ends[1]));
+        }
+    }
+
+    /** Those of a contract for whose levels a table has groups. */
+    static List<GroupColumn> of(DatasetContract contract, Table table) {
+        List<String> levels = table.lines().groups();
+        return contract.reading().fromGroup().entrySet().stream()
+                .filter(each -> each.getValue() <= levels.size())
+                .map(each -> new GroupColumn(contract.indexOf(each.getKey()), levels.get(each.getValue() - 1)))
+                .toList();
+    }
+
+    /** Takes a line that is no row. The name of a group is its first cell, and its further words. */
+    void see(int line, SheetRow row) {
+        Integer last = lastLines.get(line);
+        if (last == null) {
+            return;
+        }
+        List<String> texts = new ArrayList<>();
+        for (int at : row.values().values()) {
+            String text = Row.trimmed(StoredCell.text(row.data, at));
+            boolean isWords = StoredCell.type(row.data, at) == CellType.TEXT
+                    && text.chars().anyMatch(Character::isLetter);
+            if (isWords || (texts.isEmpty() && !text.isEmpty())) {
+                texts.add(text);
+            }
+        }
+        String joined = texts.stream().distinct().collect(Collectors.joining(" "));
+        name = joined.substring(0, Math.min(joined.length(), MAX_NAME_LENGTH)).getBytes(StandardCharsets.UTF_8);
+        lastLine = last;
+    }
+
+    void emit(int line, RecordSink sink) {
+        if (line <= lastLine) {
+            sink.value(column, name, 0, name.length);
+        }
+    }
+}
