@@ -41,6 +41,8 @@ public final class RuleWords {
             rules.add(texts.get("overview.from-sender"));
         } else if (contract.series().flatMap(SeriesRules::dateColumn).equals(Optional.of(column.name()))) {
             rules.add(texts.get("editor.series.from-date"));
+        } else if (contract.reading().fromGroup().containsKey(column.name())) {
+            rules.add(texts.get("must.group"));
         } else if (column.fromName().isPresent()) {
             rules.add(texts.get(contract.reading().fromSheet().contains(column.name()) ? "must.sheet" : "must.name"));
         }

@@ -46,6 +46,7 @@ public final class RowShape {
                     column.name(), new Retyping(column.type(), zone, rules.key().contains(column.name())));
         }
         Set<String> added = new HashSet<>(contract.reading().fromSheet());
+        added.addAll(contract.reading().fromGroup().keySet());
         added.addAll(contract.senders().columns());
         contract.series().flatMap(SeriesRules::dateColumn).ifPresent(added::add);
         rules.key().forEach(added::remove);
