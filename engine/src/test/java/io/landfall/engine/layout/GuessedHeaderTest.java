@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.dataset.Column;
 import io.landfall.engine.draft.ContractDraft;
 import java.io.IOException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,5 +34,17 @@ class GuessedHeaderTest {
         assertThat(draft.contract().columns()).extracting(Column::source).containsExactly(headers.split(",", -1));
         assertThat(draft.trial().rows()).isEqualTo(rows);
         assertThat(draft.waiting()).isEmpty();
+    }
+
+    @Test
+    void findsATableAboveALongerTrailer() throws IOException {
+        String text = Sales.HEADER + Sales.BODY + "\n" + "checksum-ab\n".repeat(50);
+
+        assertThat(Reading.of(
+                                Reading.draft(Reading.file("a.txt", Reading.utf8(text)))
+                                        .contract(),
+                                text)
+                        .rows())
+                .isEqualTo(Sales.ROWS);
     }
 }

@@ -117,6 +117,11 @@ public final class Delimiters {
      * more if all rows have the size of a plain first one. */
     private static double score(List<Row> rows, char sign) {
         int width = Frame.usualSize(rows);
+        List<Row> table = width < 2 ? Frame.beforeTrailer(rows) : rows;
+        if (table.size() < rows.size()) {
+            // Only just better than one column, since another delimiter may split the trailer.
+            return Math.min(score(table, sign), Math.nextUp(MIN_SCORE));
+        }
         if (width < 2 || isOneColumn(rows, width, sign)) {
             return 0;
         }

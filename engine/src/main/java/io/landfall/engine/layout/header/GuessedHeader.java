@@ -30,7 +30,7 @@ public final class GuessedHeader {
     private GuessedHeader(List<Row> rows, Decisions decisions) {
         this.rows = rows;
         this.decisions = decisions;
-        int width = Frame.usualSize(rows);
+        int width = Frame.usualSize(Frame.beforeTrailer(rows));
         List<Row> regular = rows.stream()
                 .filter(row -> row.size() == width && row.filled() >= Math.min(2, width))
                 .toList();

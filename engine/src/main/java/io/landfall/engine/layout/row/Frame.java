@@ -79,6 +79,26 @@ public record Frame(List<Row> titles, List<Row> header, List<Row> units, List<St
                 .orElse(0);
     }
 
+    /** The rows before a block of unsplit texts that follows a table of values after a gap; all of them if there is none. */
+    public static List<Row> beforeTrailer(List<Row> rows) {
+        int end = rows.size();
+        while (end > 0
+                && rows.get(end - 1).size() == 1
+                && !CellKind.of(rows.get(end - 1), 0).isTyped()) {
+            end--;
+        }
+        List<Row> table = rows.subList(0, end);
+        return end > 3
+                        && end < rows.size()
+                        && lineAfter(rows.get(end - 1)) < rows.get(end).line()
+                        && RowShape.of(table, usualSize(table)).kinds().stream()
+                                        .filter(CellKind::isTyped)
+                                        .count()
+                                > 1
+                ? table
+                : rows;
+    }
+
     /** The line after a row. */
     public static long lineAfter(Row row) {
         if (row.isOfSheet()) {
