@@ -284,4 +284,30 @@ class SheetsTest {
                         .rows())
                 .isEqualTo(2);
     }
+
+    @Test
+    void aTotalInAMergedCellMayBeThatOfItsLastColumn() throws IOException {
+        assertThat(Reading.of(
+                                ASK,
+                                month(new WrittenBook(), "A", 3)
+                                        .row("Total", "", 720.75)
+                                        .merge("C4:E4"))
+                        .rows())
+                .isEqualTo(MARCH);
+    }
+
+    @Test
+    void leavesOutNumberedFootnotesDirectlyBelowTheRows() throws IOException {
+        WrittenBook book = new WrittenBook()
+                .sheet("A")
+                .row("name", "pieces", "amount")
+                .row("tea", 2, 7)
+                .row("fig", 4, 9)
+                .row("7 Spice mix")
+                .row("1 Weighed before it was packed.")
+                .row("2 Estimated.");
+
+        assertThat(SecondLookTest.names(Reading.of(SecondLookTest.SERIES, book)))
+                .isEqualTo("tea fig 7 Spice mix");
+    }
 }

@@ -10,6 +10,9 @@ import java.util.regex.Pattern;
 public final class Remarks {
     private static final Pattern MARK = Pattern.compile("[*#†©¹²³]|//|\\(?\\d\\) |\\[\\d] |\\(\\d+ \\p{L}");
 
+    /** A number before a whole sentence. */
+    private static final Pattern NUMBERED = Pattern.compile("\\d{1,2}[.)]? ?\\p{Lu}\\S*+ \\S++ .{2,1000}\\p{L}{4}\\.");
+
     private Remarks() {}
 
     /** Whether a row is a line of dashes or the like. */
@@ -66,6 +69,7 @@ public final class Remarks {
     static boolean isMarked(Row row) {
         String text = row.texts().get(0);
         return MARK.matcher(text).lookingAt()
+                || (row.filled() == 1 && NUMBERED.matcher(text).matches())
                 || text.contains(": ")
                 || row.texts().stream().anyMatch(cell -> cell.contains("____"))
                 || text.endsWith(":")

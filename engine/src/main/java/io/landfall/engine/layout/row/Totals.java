@@ -10,6 +10,7 @@ import io.landfall.engine.value.TotalLabel;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.record.Row;
+import io.landfall.format.record.TypedCells;
 import io.landfall.format.source.UnreadableFileException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -137,7 +139,7 @@ public final class Totals {
         if (!isCandidate(row, shape) || row.misquoted()) {
             return false;
         }
-        SortedMap<Integer, String> numbers = shape.numbers(row);
+        SortedMap<Integer, String> numbers = numbers(row);
         int field = labelField(row);
         if (numbers.isEmpty()) {
             return rows > 0
@@ -186,6 +188,20 @@ public final class Totals {
             }
         }
         return isClaimed ? settle(row, nearest(numbers)) : isSure && !decisions.neverWaits() && noteKept(row);
+    }
+
+    /** A single number in a merged cell stands in the first of its columns, but may be the sum of any. */
+    private SortedMap<Integer, String> numbers(Row row) {
+        SortedMap<Integer, String> written = shape.numbers(row);
+        if (written.size() == 1 && row.cells() instanceof TypedCells cells && cells.isMergedAcross()) {
+            for (int field = written.firstKey(); field < sums.length; field++) {
+                SortedMap<Integer, String> moved = new TreeMap<>(Map.of(field, row.text(written.firstKey())));
+                if (marks.stream().anyMatch(mark -> check(moved, mark).matches() > 0)) {
+                    return moved;
+                }
+            }
+        }
+        return written;
     }
 
     /** "Average" is also a grade, and a small number is the mean by chance. */
