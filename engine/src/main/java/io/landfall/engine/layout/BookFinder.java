@@ -17,6 +17,7 @@ import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.LineAccount;
 import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.engine.layout.secondlook.Doubts;
+import io.landfall.engine.layout.secondlook.ShownCurrencies;
 import io.landfall.engine.layout.secondlook.TitleUnit;
 import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Book;
@@ -133,6 +134,7 @@ public final class BookFinder {
             decisions.note(Message.of("sheet.hidden-rows").with("lines", Phrases.some(hidden.first(), hidden.count())));
         }
         noteMergedAmounts(sheet, table);
+        ShownCurrencies.check(sheet, head.frame(), table, terms);
         return table;
     }
 

@@ -175,4 +175,15 @@ class SecondLookTest {
 
         assertThat(Reading.of(draft(text), text).rows()).hasSize(8).contains("kiwi|1|");
     }
+
+    @Test
+    void asksAboutSeveralCurrenciesInTheFormatsOfAColumn() throws IOException {
+        WrittenBook book = sheet(new WrittenBook(), "A", "Stock")
+                .row("fig", 1, new WrittenBook.Styled(5, "0.00 [$€-407]"))
+                .row("tea", 4, new WrittenBook.Styled(7, "0 \"EUR\""));
+        assertThat(Reading.of(SERIES, book).rows()).hasSize(2);
+
+        book.row("rum", 2, new WrittenBook.Styled(9, "$0.00"));
+        assertThat(Reading.question(SERIES, book.xlsx()).text().english()).contains("USD, EUR");
+    }
 }

@@ -13,6 +13,7 @@ import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class BookBuilder {
     private static final int MAX_ALL_ROWS = 50_000_000;
 
     private static final int MAX_ROW_BYTES = RecordLimits.RECORD / 2;
+    private static final int MAX_SIGNS = 200;
     private static final int HEAD_LINES = 200;
     private static final int BLOCK = 256 << 10;
 
@@ -69,6 +71,7 @@ public final class BookBuilder {
     private long allRows;
     private long announced;
     private int merges;
+    private int signs;
 
     BookBuilder(CellStore store, ContentLimits limits, long fileBytes) {
         this.store = store;
@@ -247,6 +250,21 @@ public final class BookBuilder {
                         || new String(utf8, offset, Math.min(length, 4), StandardCharsets.UTF_8).matches("0|0\\.0"));
         CellType type = number.read(utf8, offset, length, style, from1904);
         put(type, number.text, number.start, number.length);
+        if (!style.sign().isEmpty()) {
+            addSign(new Sheet.Signed(lastColumn, style.sign()));
+        }
+    }
+
+    private void addSign(Sheet.Signed signed) {
+        BitSet lines = sheet.signedLines.get(signed);
+        if (lines == null && signs < MAX_SIGNS) {
+            signs++;
+            lines = new BitSet();
+            sheet.signedLines.put(signed, lines);
+        }
+        if (lines != null) {
+            lines.set(line);
+        }
     }
 
     /** Sets a date or timestamp in ISO 8601. What is none stays a text. */

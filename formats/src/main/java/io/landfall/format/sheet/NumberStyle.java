@@ -3,20 +3,30 @@ package io.landfall.format.sheet;
 import io.landfall.format.record.CellType;
 import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * What the format of a cell makes of its number.
  *
  * @param mask of a code: a zero for each digit, with the signs between them
+ * @param sign the text that a number is shown with, such as a currency; empty if there is none
  */
-public record NumberStyle(CellType type, String mask) {
+public record NumberStyle(CellType type, String mask, String sign) {
 
     /** A number as it is. */
     public static final NumberStyle PLAIN = of(CellType.NUMBER);
 
     private static final int MAX_CODE_LENGTH = 1_000;
     private static final Pattern MASK = Pattern.compile("0[0 -]{0,38}0");
+
+    private static final Pattern SIGN =
+            Pattern.compile("\\[\\$([^]-]{1,8})|\" ?([^\" ]{1,8}) ?\"|(?<![\\[_])(\\p{Sc})");
+
+    /** Without a sign. */
+    public NumberStyle(CellType type, String mask) {
+        this(type, mask, "");
+    }
 
     /** A style that is no code. */
     public static NumberStyle of(CellType type) {
@@ -58,9 +68,17 @@ public record NumberStyle(CellType type, String mask) {
         }
         String mask =
                 code.substring(0, Math.min(i, code.length())).replace("\\", "").replace("\"", "");
-        return MASK.matcher(mask).matches() && mask.startsWith("00")
-                ? new NumberStyle(CellType.CODE, mask)
-                : of(byLetters(letters.toString().replace("general", "").replace("am/pm", "h")));
+        if (MASK.matcher(mask).matches() && mask.startsWith("00")) {
+            return new NumberStyle(CellType.CODE, mask);
+        }
+        CellType type = byLetters(letters.toString().replace("general", "").replace("am/pm", "h"));
+        return new NumberStyle(
+                type, "", type == CellType.NUMBER ? signIn(code.substring(0, Math.min(i, code.length()))) : "");
+    }
+
+    private static String signIn(String code) {
+        Matcher sign = SIGN.matcher(code);
+        return sign.find() ? sign.group().replace("[$", "").replace("\"", "").strip() : "";
     }
 
     private static CellType byLetters(String shown) {

@@ -6,8 +6,11 @@ import io.landfall.format.source.UnreadableFileException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** One sheet of a {@link Book}. Lines are the numbers of its rows, from 1; columns count from 0. Only {@link BookBuilder} changes it. */
@@ -20,6 +23,7 @@ public final class Sheet {
     final BitSet mergedAcross = new BitSet();
     final BitSet columns = new BitSet();
     final List<Merge> merges = new ArrayList<>();
+    final Map<Signed, BitSet> signedLines = new HashMap<>();
     boolean hidden;
     boolean from1904;
 
@@ -32,6 +36,9 @@ public final class Sheet {
 
     /** Merged cells, by their first and last lines and columns. */
     public record Merge(int top, int bottom, int left, int right) {}
+
+    /** The numbers of a column that have one {@link NumberStyle#sign()}. */
+    record Signed(int column, String sign) {}
 
     Sheet(String name, boolean hidden, CellStore store) {
         this.name = name;
@@ -86,6 +93,16 @@ public final class Sheet {
     /** The lines with cells that are hidden or filtered out. */
     public IntStream hiddenLines() {
         return hiddenLines.stream();
+    }
+
+    /** The signs that the formats of a column's numbers show in some lines, sorted. */
+    public List<String> signs(int column, IntPredicate isWanted) {
+        return signedLines.entrySet().stream()
+                .filter(each -> each.getKey().column() == column
+                        && each.getValue().stream().anyMatch(isWanted))
+                .map(each -> each.getKey().sign())
+                .sorted()
+                .toList();
     }
 
     /** The columns that have cells. */
