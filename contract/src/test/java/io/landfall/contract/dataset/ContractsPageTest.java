@@ -57,7 +57,7 @@ class ContractsPageTest {
         }
 
         assertThat(properties)
-                .hasSize(55)
+                .hasSize(57)
                 .allSatisfy(property -> assertThat(page).contains("`" + property + "`"));
     }
 
