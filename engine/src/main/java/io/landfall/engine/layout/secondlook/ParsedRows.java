@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 public interface ParsedRows {
 
     /** The first rows of a file that are examined. */
-    int MAX_ROWS = 500;
+    int MAX_ROWS = 200;
 
     int size();
 

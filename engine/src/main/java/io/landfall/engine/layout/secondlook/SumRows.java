@@ -42,6 +42,9 @@ final class SumRows {
     /** For each column the sum of the stack below each place. */
     private final double[][] below;
 
+    /** The amounts of the row that is taken. */
+    private final double[] current;
+
     private final List<Line> found = new ArrayList<>();
     private final List<Line> certain = new ArrayList<>();
     private double evidence;
@@ -53,6 +56,7 @@ final class SumRows {
         this.amounts = amounts;
         this.takesSingles = takesSingles;
         this.below = new double[amounts.columns()][lines.size() + 1];
+        this.current = new double[amounts.columns()];
         lines.forEach(this::take);
     }
 
@@ -92,6 +96,9 @@ final class SumRows {
     }
 
     private void take(Line line) {
+        for (int column = 0; column < current.length; column++) {
+            current[column] = amounts.of(line, column);
+        }
         int afterSum = sums.length();
         boolean isSum = replaces(line, afterSum) || (afterSum > 0 && replaces(line, 0));
         int lowest = Math.max(0, stack.size() - MAX_STEPS);
@@ -100,7 +107,7 @@ final class SumRows {
         }
         int place = stack.size();
         for (int column = 0; column < below.length; column++) {
-            below[column][place + 1] = below[column][place] + amounts.of(line, column);
+            below[column][place + 1] = below[column][place] + current[column];
         }
         sums.set(place, isSum);
         stack.add(line);
@@ -117,7 +124,7 @@ final class SumRows {
         }
         int balance = 0;
         for (int column = 0; column < below.length; column++) {
-            double whole = Math.abs(amounts.of(line, column));
+            double whole = Math.abs(current[column]);
             balance += whole == 0 ? 0 : Math.abs(sum(from, column)) < whole ? 3 : -1;
         }
         return balance > 0;
@@ -138,7 +145,7 @@ final class SumRows {
         int filled = 0;
         int matches = 0;
         for (int column = 0; column < below.length; column++) {
-            double whole = amounts.of(line, column);
+            double whole = current[column];
             filled += whole == 0 ? 0 : 1;
             matches += whole != 0 && Amounts.agree(whole, sum(from, column), count) ? 1 : 0;
         }
