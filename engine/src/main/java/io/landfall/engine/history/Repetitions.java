@@ -10,7 +10,9 @@ import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.engine.history.VersionRows.By;
 import io.landfall.engine.history.VersionRows.Shared;
 import java.io.IOException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +27,8 @@ final class Repetitions {
 
     /** 1.1 compared 16 rows of each file, so it did not ask about a file that is smaller than another by more than this factor. */
     private static final int MAX_RATIO = 16;
+
+    private static final int DAYS_OF_MONTH = 28;
 
     private final Rules rules;
     private final VersionRows rows;
@@ -153,7 +157,8 @@ final class Repetitions {
         return false;
     }
 
-    private Optional<Finding> judge(Pending pending, Version version, Shared shared, boolean resembles) {
+    private Optional<Finding> judge(Pending pending, Version version, Shared shared, boolean resembles)
+            throws IOException {
         Version other = pending.get(shared.other());
         long count = shared.mine().size();
         if (Links.between(version, other).filter(link -> link.rows() >= count).isPresent()) {
@@ -172,12 +177,12 @@ final class Repetitions {
                                 other,
                                 count,
                                 wasNoticed ? rules.weightOfResemblance() : rules.weight(),
-                                recommend(version, other, shared))
+                                recommend(pending, version, other, shared))
                         .withRevision(rules, version))
                 : Optional.empty();
     }
 
-    private Answer recommend(Version version, Version other, Shared shared) {
+    private Answer recommend(Pending pending, Version version, Version other, Shared shared) throws IOException {
         if (rules.areOfTwoDates(version, other)) {
             boolean hasGrown = shared.equal().size() == other.stored().rows()
                     && version.stored().rows() > other.stored().rows()
@@ -185,7 +190,9 @@ final class Repetitions {
             if (hasGrown) {
                 return Answer.REPLACE;
             }
-            return areEqual(version, other, shared) ? Answer.REFUSE : Answer.ADD;
+            return areEqual(version, other, shared) && !recursMonthly(pending, version, other)
+                    ? Answer.REFUSE
+                    : Answer.ADD;
         }
         Optional<Span> span = version.facts().span();
         boolean isApart = Rules.areOfTwoSenders(version, other)
@@ -211,6 +218,25 @@ final class Repetitions {
             return Answer.REFUSE;
         }
         return standsFor(version, other, shared.theirs()) ? Answer.REPLACE : Answer.UPDATE;
+    }
+
+    /** Rents are equal month after month. Sales are not, as a third file of the sender shows, so an equal month was saved by mistake. */
+    private boolean recursMonthly(Pending pending, Version version, Version other) throws IOException {
+        if (version.facts().date().isEmpty()
+                || Rules.areOfTwoSenders(version, other)
+                || Math.abs(ChronoUnit.DAYS.between(rules.day(version), rules.day(other))) < DAYS_OF_MONTH) {
+            return false;
+        }
+        Optional<Version> third = pending
+                .all(each -> pending.counts(each)
+                        && each.stored().rows() > 0
+                        && each.sender().equals(version.sender())
+                        && !each.id().equals(version.id())
+                        && !each.id().equals(other.id()))
+                .stream()
+                .max(Comparator.comparing(rules::day).thenComparing(Version::id));
+        return third.isEmpty()
+                || isMost(rows.compare(version, third.get(), By.VALUES).equal(), version, third.get());
     }
 
     /** Whether a version has most rows of another, and all of its time. */

@@ -38,9 +38,28 @@ class SimilarMonthsTest {
         assertThat(data.counting()).hasSize(6);
 
         String march = put(data, "2026-03-31", "", 35);
-        assertThat(data.advice(march)).isEqualTo(Answer.REFUSE);
+        assertThat(data.advice(march)).isEqualTo(Answer.ADD);
         data.answer(march, Answer.ADD);
         assertThat(data.counting()).hasSize(9);
+    }
+
+    @Test
+    void recommendsAnEqualMonthOnlyAmongSimilarOnes(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "item,amount", BY_NAME);
+        data.put("2026-01-31.csv", "saw,1", "drill,2", "file,3");
+        data.put("2026-02-28.csv", "saw,7", "drill,8", "file,9");
+
+        assertThat(data.advice(data.put("2026-03-31.csv", "saw,7", "drill,8", "file,9")))
+                .isEqualTo(Answer.REFUSE);
+    }
+
+    @Test
+    void recommendsAnEqualListForTheNextMonthButNotForTheNextDay(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "item,amount", BY_NAME);
+        data.put("2026-01-31.csv", costs(30));
+
+        assertThat(data.advice(data.put("2026-02-01.csv", costs(30)))).isEqualTo(Answer.REFUSE);
+        assertThat(data.advice(data.put("2026-02-28.csv", costs(30)))).isEqualTo(Answer.ADD);
     }
 
     @Test
