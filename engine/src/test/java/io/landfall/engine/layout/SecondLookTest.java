@@ -57,6 +57,13 @@ class SecondLookTest {
     }
 
     @Test
+    void equalItemsAreNoGroupOfOne() throws IOException {
+        String text = HEADER + "nuts,2,17.5\npecan,2,17.5\nspice,2,19.8\nmace,1,9.9\nclove,1,9.9\n" + GROUPED;
+
+        assertThat(names(Reading.answered(SERIES, text, 0))).isEqualTo("pecan mace clove green black plum pear fig");
+    }
+
+    @Test
     void recommendsRefusingMoreSumsThanItCanCheck() throws IOException {
         assertThat(Reading.question(SERIES, HEADER + GROUPED.repeat(36_000))
                         .choices()

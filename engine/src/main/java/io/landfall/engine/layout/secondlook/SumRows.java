@@ -31,6 +31,10 @@ final class SumRows {
     /** Limits the time for sparse columns. Longer groups must begin at the start or after another sum. */
     private static final int MAX_STEPS = 500;
 
+    /** How far the sum of a group that begins with two equal items is searched. */
+    private static final int MAX_AHEAD = 100;
+
+    private final List<Line> lines;
     private final Amounts amounts;
     private final boolean takesSingles;
     private final boolean takesWeak;
@@ -50,8 +54,13 @@ final class SumRows {
     private double evidence;
     private int singles;
     private boolean hasWeak;
+    private int taken;
+
+    /** The place among the lines of the sum that {@link #isSecondItem} has found. */
+    private int foreseen = -1;
 
     private SumRows(List<Line> lines, Amounts amounts, boolean takesSingles, boolean takesWeak) {
+        this.lines = lines;
         this.takesWeak = takesWeak;
         this.amounts = amounts;
         this.takesSingles = takesSingles;
@@ -111,6 +120,25 @@ final class SumRows {
         }
         sums.set(place, isSum);
         stack.add(line);
+        taken++;
+    }
+
+    /** Whether a later sum counts both the current row and the equal one before it. */
+    private boolean isSecondItem() {
+        double[] running = new double[current.length];
+        for (int at = taken - 1; at < Math.min(lines.size(), taken + MAX_AHEAD); at++) {
+            int balance = 0;
+            for (int column = 0; column < running.length; column++) {
+                double whole = amounts.of(lines.get(at), column);
+                balance += whole == 0 ? 0 : Amounts.agree(whole, running[column], at - taken + 1) ? 1 : -1;
+                running[column] += whole;
+            }
+            if (at > taken && balance > 0) {
+                foreseen = at;
+                return true;
+            }
+        }
+        return false;
     }
 
     private double sum(int from, int column) {
@@ -152,11 +180,14 @@ final class SumRows {
         if (matches == 0 || (count == 1 ? 2 * matches <= filled : 3 * matches < filled)) {
             return false;
         }
+        if (count == 1 && !sums.get(from) && isSecondItem()) {
+            return false;
+        }
         List<Line> parts = stack.subList(from, stack.size());
         double digits = amounts.evidence(line, parts)
                 - (filled - matches) / 2.0
                 + (line.marks().bold() && !parts.get(0).marks().bold() ? BOLD : 0);
-        if (count == 1) {
+        if (count == 1 || (taken == foreseen && digits <= 0)) {
             singles++;
         } else if (digits > (isAnchored && takesWeak ? 0 : MIN_ADRIFT)) {
             hasWeak |= digits <= MIN_ADRIFT;
