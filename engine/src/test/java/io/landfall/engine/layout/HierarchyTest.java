@@ -132,6 +132,13 @@ class HierarchyTest {
     }
 
     @Test
+    void recommendsKeepingAHighlightedRowWithASumByChance() throws IOException {
+        WrittenBook book = book("bold", "tea,5,17", ">fig,4,40", ">plum,1,7");
+
+        assertThat(names(Reading.answered(SERIES, book.xlsx(), 0))).isEqualTo("tea fig plum");
+    }
+
+    @Test
     void aHighlightedRowIsARow() throws IOException {
         assertThat(Reading.of(SERIES, book("bold", "tea,9,90", ">fig,4,40", ">plum,1,7", "salt,3,5", ">rice,8,2"))
                         .rows())

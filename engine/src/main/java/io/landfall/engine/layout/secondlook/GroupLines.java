@@ -2,11 +2,14 @@ package io.landfall.engine.layout.secondlook;
 
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.secondlook.Figures.Line;
 import io.landfall.format.source.UnreadableFileException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,10 +44,18 @@ record GroupLines(List<Group> groups, List<Line> parts) {
         return switch (hierarchy.verdict()) {
             case SUMS, HEADINGS -> doubts.asks() || doubts.leavesOut("groups", frame, marked) ? all : NONE;
             case OTHER_FIGURES -> doubts.leavesOut("groups", frame, marked) ? all : NONE;
+            case HIGHLIGHTED -> doubts.confirms(aboutHighlighted(frame, marked)) ? all : NONE;
             case WRONG_SUMS -> doubts.confirms(aboutWrongSums(hierarchy)) ? all : NONE;
             case PARTS -> withoutParts(hierarchy, frame, doubts);
             case ROWS -> NONE;
         };
+    }
+
+    /** Recommends keeping the lines. */
+    private static Question aboutHighlighted(Frame frame, Message text) {
+        List<Choice> choices = new ArrayList<>(Doubts.choices());
+        Collections.swap(choices, 0, 1);
+        return new Question(Question.Kind.SECOND_TABLE, "highlighted", frame.scope(), text, choices);
     }
 
     /** As with any total that disagrees, the answer holds only for this file. */

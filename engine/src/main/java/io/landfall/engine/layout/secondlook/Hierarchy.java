@@ -44,6 +44,8 @@ final class Hierarchy {
         WRONG_SUMS,
         /** Probably groups, with figures that are no sums. */
         OTHER_FIGURES,
+        /** Probably highlighted rows, of which one resembles a group by chance. */
+        HIGHLIGHTED,
         /** Rows like the others. */
         ROWS
     }
@@ -157,7 +159,9 @@ final class Hierarchy {
             return Verdict.ROWS;
         }
         if (withNumbers.isEmpty()) {
-            return beginsWithGroup ? Verdict.HEADINGS : Verdict.ROWS;
+            Line first = groups.get(0).head();
+            boolean mayBeRow = groups.size() == 1 && !first.isGroup() && first.filled() > 1;
+            return !beginsWithGroup ? Verdict.ROWS : mayBeRow ? Verdict.HIGHLIGHTED : Verdict.HEADINGS;
         }
         if (!unequal.isEmpty()
                 && unequal.stream().allMatch(this::exceedsParts)
@@ -169,11 +173,23 @@ final class Hierarchy {
             return Verdict.PARTS;
         }
         if (summed.length > 0 && (beginsWithGroup || evidence() >= MIN_EVIDENCE)) {
-            return unequal.isEmpty() ? Verdict.SUMS : Verdict.WRONG_SUMS;
+            return mayBeChance() ? Verdict.HIGHLIGHTED : unequal.isEmpty() ? Verdict.SUMS : Verdict.WRONG_SUMS;
         }
         return beginsWithGroup && withNumbers.stream().allMatch(Group::lacksCells)
                 ? Verdict.OTHER_FIGURES
                 : Verdict.ROWS;
+    }
+
+    /** One small sum proves nothing in a line that has all cells of an item, and a time or other figures. */
+    private boolean mayBeChance() {
+        return withNumbers.size() - unequal.size() <= 1
+                && evidence() < MIN_EVIDENCE
+                && groups.stream().noneMatch(group -> group.head().isGroup() || group.lacksCells())
+                && groups.stream().allMatch(group -> group.head().time() != 0 || !agreesFully(group));
+    }
+
+    private boolean agreesFully(Group group) {
+        return IntStream.range(0, amounts.columns()).allMatch(column -> agrees(group, column));
     }
 
     private double evidence() {
