@@ -139,6 +139,13 @@ class HierarchyTest {
     }
 
     @Test
+    void asksIfEveryGroupHasOneItem() throws IOException {
+        WrittenBook book = book("indent", "tea,2,20", ">green,2,20", "fruit,4,40", ">fig,4,40");
+
+        assertThat(names(Reading.answered(SERIES, book.xlsx(), 0))).isEqualTo("green fig");
+    }
+
+    @Test
     void aHighlightedRowIsARow() throws IOException {
         assertThat(Reading.of(SERIES, book("bold", "tea,9,90", ">fig,4,40", ">plum,1,7", "salt,3,5", ">rice,8,2"))
                         .rows())

@@ -42,7 +42,7 @@ final class Hierarchy {
         PARTS,
         /** Groups, but the unequal ones have wrong sums. */
         WRONG_SUMS,
-        /** Probably groups, with figures that are no sums. */
+        /** Probably groups, with figures that are no sums or only repeat a single item. */
         OTHER_FIGURES,
         /** Probably highlighted rows, of which one resembles a group by chance. */
         HIGHLIGHTED,
@@ -162,6 +162,10 @@ final class Hierarchy {
             Line first = groups.get(0).head();
             boolean mayBeRow = groups.size() == 1 && !first.isGroup() && first.filled() > 1;
             return !beginsWithGroup ? Verdict.ROWS : mayBeRow ? Verdict.HIGHLIGHTED : Verdict.HEADINGS;
+        }
+        if (beginsWithGroup
+                && withNumbers.stream().allMatch(group -> group.parts().size() == 1 && agreesFully(group))) {
+            return Verdict.OTHER_FIGURES;
         }
         if (!unequal.isEmpty()
                 && unequal.stream().allMatch(this::exceedsParts)
