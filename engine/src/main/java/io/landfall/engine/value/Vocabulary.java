@@ -41,6 +41,7 @@ public final class Vocabulary {
         IN,
         OF,
         BALANCE,
+        SIDE,
         FOOTNOTE,
         MISSING,
         YES,

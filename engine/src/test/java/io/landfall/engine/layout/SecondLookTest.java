@@ -95,6 +95,14 @@ class SecondLookTest {
     }
 
     @Test
+    void aDebitIsNoSubtotalOfItsCredits() throws IOException {
+        String entry = "2025-03-01,bank,Dr,1481.47\n2025-03-01,sales,Cr,1234.56\n2025-03-01,tax,Cr,246.91\n";
+        String text = "date,account,side,amount\n" + entry + entry.replace("-01", "-02");
+
+        assertThat(Reading.of(draft(text), text).rows()).hasSize(6);
+    }
+
+    @Test
     void asksAboutABlockOfAnotherShape() throws IOException {
         Reading read = Reading.answered(
                 Reading.contract(Sales.COLUMNS, "reading: ask", "series: additions"),

@@ -3,6 +3,8 @@ package io.landfall.engine.layout.secondlook;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.RowShape;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.Row;
@@ -49,7 +51,7 @@ final class Figures {
     }
 
     Figures(Frame frame, RowShape shape) {
-        this.fields = fields(shape.kinds());
+        this.fields = isJournal(frame, shape) ? new int[0] : fields(shape.kinds());
         this.time = shape.kinds().indexOf(CellKind.TIME);
         boolean hasComma = RowShape.spread(frame.below()).stream()
                 .flatMap(row -> IntStream.of(fields).mapToObj(row::text))
@@ -57,6 +59,22 @@ final class Figures {
                 .flatMap(text -> WrittenNumber.of(text).stream())
                 .anyMatch(number -> number.withPoint().isEmpty());
         this.decimal = hasComma ? "," : ".";
+    }
+
+    /** Whether dated rows name their side of an account. A debit has the sum of its credits, and is a row. */
+    private static boolean isJournal(Frame frame, RowShape shape) {
+        return shape.kinds().contains(CellKind.TIME)
+                && IntStream.range(0, shape.width()).anyMatch(field -> hasSides(frame.below(), field));
+    }
+
+    private static boolean hasSides(List<Row> rows, int field) {
+        List<String> texts = rows.stream()
+                .map(row -> row.text(field))
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .limit(3)
+                .toList();
+        return texts.size() == 2 && texts.stream().allMatch(text -> Vocabulary.is(Meaning.SIDE, text));
     }
 
     /** The fields that are added up. A recording has none; in another table without texts the first field is a code. */
