@@ -103,6 +103,13 @@ class SecondLookTest {
     }
 
     @Test
+    void theLastOfNumberedSentencesIsNoFootnote() throws IOException {
+        String text = HEADER + "1. Check the pump.,2,5\n2. Clean the main filter.,3,7\n3. Write the final report.,,\n";
+
+        assertThat(Reading.of(SERIES, text).rows()).hasSize(3);
+    }
+
+    @Test
     void asksAboutABlockOfAnotherShape() throws IOException {
         Reading read = Reading.answered(
                 Reading.contract(Sales.COLUMNS, "reading: ask", "series: additions"),

@@ -353,7 +353,8 @@ public final class BodyRows {
     private void settleAsFooter() throws UnreadableFileException {
         boolean begun = afterTotal || hasEnded.orElse(false);
         for (Loose loose : pending) {
-            begun |= Remarks.beginsFooter(loose.row(), shape, loose.isApart());
+            begun |= Remarks.beginsFooter(loose.row(), shape, loose.isApart())
+                    && (loose.isApart() || !Remarks.isNumberedItem(loose.row(), frame));
             if (begun) {
                 account.skip(loose.row(), Kind.FOOTER);
             } else {

@@ -77,6 +77,15 @@ public final class Remarks {
                 || TotalLabel.of(text) == TotalLabel.SURE;
     }
 
+    /** Whether a row resembles a numbered footnote only as the rows of its table do. */
+    static boolean isNumberedItem(Row row, Frame frame) {
+        return NUMBERED.matcher(row.text(0)).matches()
+                && !MARK.matcher(row.text(0)).lookingAt()
+                && frame.below().stream()
+                        .filter(other -> other.filled() > 1)
+                        .anyMatch(other -> NUMBERED.matcher(other.text(0)).matches());
+    }
+
     /** Whether a loose row could be stored: it is complete, and has no words in place of values. */
     static boolean couldBeData(Row row, RowShape shape) {
         return row.size() >= shape.width() && shape.fit(row).bad() == 0;
