@@ -61,6 +61,8 @@ class SecondLookTest {
         String text = HEADER + "nuts,2,17.5\npecan,2,17.5\nspice,2,19.8\nmace,1,9.9\nclove,1,9.9\n" + GROUPED;
 
         assertThat(names(Reading.answered(SERIES, text, 0))).isEqualTo("pecan mace clove green black plum pear fig");
+        assertThat(names(Reading.answered(SERIES, HEADER + GROUPED + "spice,3,29.7\n" + "mace,1,9.9\n".repeat(3), 0)))
+                .isEqualTo("green black plum pear fig mace mace mace");
     }
 
     @Test

@@ -187,7 +187,7 @@ final class SumRows {
         double digits = amounts.evidence(line, parts)
                 - (filled - matches) / 2.0
                 + (line.marks().bold() && !parts.get(0).marks().bold() ? BOLD : 0);
-        if (count == 1 || (taken == foreseen && digits <= 0)) {
+        if (count == 1 || (taken == foreseen && digits <= COST)) {
             singles++;
         } else if (digits > (isAnchored && takesWeak ? 0 : MIN_ADRIFT)) {
             hasWeak |= digits <= MIN_ADRIFT;
