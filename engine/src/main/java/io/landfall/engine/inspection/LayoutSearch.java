@@ -2,6 +2,7 @@ package io.landfall.engine.inspection;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.template.TemplateLayout;
@@ -10,12 +11,15 @@ import io.landfall.engine.layout.TableFinder;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.header.TitleParameters;
+import io.landfall.engine.layout.secondlook.Doubts;
+import io.landfall.engine.layout.secondlook.RepeatedEntries;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.validation.WrittenColumn;
 import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
 import io.landfall.format.csv.RecordScanner;
 import io.landfall.format.csv.TextSource;
+import io.landfall.format.record.Grid;
 import io.landfall.format.record.RecordGrid;
 import io.landfall.format.sheet.Book;
 import io.landfall.format.source.UnreadableFileException;
@@ -39,6 +43,7 @@ final class LayoutSearch {
     private final Decisions decisions;
     private final TableRanges tables = new TableRanges();
     private final Map<String, String> parameters = new HashMap<>();
+    private Optional<RepeatedEntries> repeated = Optional.empty();
     private boolean explainsBetter = true;
 
     LayoutSearch(DatasetContract contract, Container container, long rangeBytes, Decisions decisions) {
@@ -63,6 +68,10 @@ final class LayoutSearch {
 
     Inspection inspect(List<Container.Entry> data) throws IOException {
         TableFinder finder = finder(contract, decisions);
+        if (contract.reading().mode() == Mode.ASK
+                && ZipContent.likelyTables(data).size() > 1) {
+            repeated = Optional.of(new RepeatedEntries(Doubts.of(terms(contract, decisions))));
+        }
         List<Container.Entry> unread = new ArrayList<>(data);
         Optional<UnreadableFileException> refusal = Optional.empty();
         for (Container.Entry entry : decisions.neverWaits() ? data : ZipContent.likelyTables(data)) {
@@ -110,6 +119,17 @@ final class LayoutSearch {
         }
     }
 
+    private void addRecords(Container.Entry entry, FileFormat format, Table table) throws IOException {
+        tables.addRecords(contract, container, format, table);
+        compare(entry, new RecordGrid(() -> Formats.open(contract, container, format, table)));
+    }
+
+    private void compare(Container.Entry entry, Grid rows) throws IOException {
+        if (repeated.isPresent()) {
+            repeated.get().add(entry.name(), rows);
+        }
+    }
+
     private void noteOtherFormat(FileFormat format) {
         if (format != contract.format()) {
             decisions.note(Message.of("reading.differs")
@@ -126,7 +146,7 @@ final class LayoutSearch {
         BookFinder finder =
                 new BookFinder(terms(isTemplate ? TemplateLayout.declaredIn(contract) : contract, decisions));
         for (Table table : finder.tables(entry.number(), book)) {
-            tables.addRecords(contract, container, format, table);
+            addRecords(entry, format, table);
         }
         TitleParameters.add(parameters, finder.parameters(), contract);
         if (!isTemplate) {
@@ -145,7 +165,7 @@ final class LayoutSearch {
                     records.get().names(),
                     records.get().hasSchema(),
                     layout -> new RecordGrid(() -> Formats.open(contract, container, format, layout)));
-            tables.addRecords(contract, container, format, table);
+            addRecords(entry, format, table);
         } else {
             TableFinder.Matched matched = finder.match(() -> container.open(entry.number()));
             explainsBetter = true;
@@ -154,13 +174,9 @@ final class LayoutSearch {
             boolean seekable = container.kind() == Container.Kind.PLAIN && text.isUnchanged();
             RecordScanner scanner = TableRanges.scanned(text, body, seekable ? rangeBytes : Long.MAX_VALUE);
             RecordScanner.Scanned scanned = scanner.finish();
-            tables.addText(
-                    entry.name(),
-                    text,
-                    finder.ofText(entry.number(), matched, text.grid(body), scanner.blankLines(), false),
-                    matched.head().frame().names(),
-                    scanned,
-                    seekable);
+            Table table = finder.ofText(entry.number(), matched, text.grid(body), scanner.blankLines(), false);
+            compare(entry, TableFinder.without(text.grid(body), table.lines()));
+            tables.addText(entry.name(), text, table, matched.head().frame().names(), scanned, seekable);
             TitleParameters.add(parameters, matched.parameters(), contract);
         }
         return format;

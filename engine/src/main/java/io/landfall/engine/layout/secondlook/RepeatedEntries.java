@@ -1,0 +1,83 @@
+package io.landfall.engine.layout.secondlook;
+
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** Asks about a zip whose files repeat each other's rows. It is one version, so its series does not compare them. */
+public final class RepeatedEntries {
+    private static final int MAX_ROWS_OF_TABLE = 50_000;
+    private static final int MAX_REMEMBERED = 100_000;
+
+    /** Files repeat each other if they share one row in so many. */
+    private static final int SHARE = 10;
+
+    private final Doubts doubts;
+
+    /** By the hash of a row, the oldest first. */
+    private final Map<Long, Seen> seen = new LinkedHashMap<>();
+
+    private boolean isDecided;
+
+    private record Seen(String file, int rows) {}
+
+    /** For one zip. */
+    public RepeatedEntries(Doubts doubts) {
+        this.doubts = doubts;
+    }
+
+    /** Compares the first rows of a table with those of the files before it. */
+    public void add(String file, Grid rows) throws IOException {
+        if (isDecided) {
+            return;
+        }
+        Set<Long> own = new HashSet<>();
+        rows.read(row -> {
+            own.add(hash(row));
+            return own.size() < MAX_ROWS_OF_TABLE;
+        });
+        Seen table = new Seen(file, own.size());
+        Map<Seen, Integer> shared = new HashMap<>();
+        for (long hash : own) {
+            Seen other = seen.remove(hash);
+            seen.put(hash, table);
+            if (other != null
+                    && !other.file().equals(file)
+                    && shared.merge(other, 1, Integer::sum) > Math.max(1, Math.min(other.rows(), own.size()) / SHARE)) {
+                ask(file, other.file());
+                return;
+            }
+        }
+        Iterator<Long> oldest = seen.keySet().iterator();
+        while (seen.size() > MAX_REMEMBERED) {
+            oldest.next();
+            oldest.remove();
+        }
+    }
+
+    private void ask(String file, String other) throws IOException {
+        isDecided = true;
+        doubts.recommendRefusal(
+                Question.Kind.SECOND_TABLE,
+                "zip",
+                "repeats",
+                Message.of("look.zip").with("file", Decisions.shown(file)).with("other", Decisions.shown(other)));
+    }
+
+    private static long hash(Row row) {
+        long hash = 0;
+        for (String cell : row.cells()) {
+            hash = (hash + cell.hashCode()) * 0x9E3779B97F4A7C15L;
+        }
+        return hash;
+    }
+}
