@@ -44,6 +44,14 @@ class SecondLookTest {
     }
 
     @Test
+    void leavesOutTheSumOfASmallGroupBesideLargerOnes() throws IOException {
+        String body = GROUPED + "nuts,3,30\npecan,1,10\nalmond,2,20\n";
+
+        assertThat(names(Reading.answered(SERIES, HEADER + body, 0)))
+                .isEqualTo("green black plum pear fig pecan almond");
+    }
+
+    @Test
     void anAnswerHoldsForALongerFileWithAGroupOfOne() throws IOException {
         Question question = Reading.question(SERIES, HEADER + GROUPED);
         byte[] longer = Reading.utf8(HEADER + "nuts,2,17.5\npecan,2,17.5\n" + GROUPED.repeat(1_000));

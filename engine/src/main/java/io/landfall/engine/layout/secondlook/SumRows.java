@@ -187,7 +187,9 @@ final class SumRows {
         double digits = amounts.evidence(line, parts)
                 - (filled - matches) / 2.0
                 + (line.marks().bold() && !parts.get(0).marks().bold() ? BOLD : 0);
-        if (count == 1 || (taken == foreseen && digits <= COST)) {
+        // Like a group of one item, an exact sum of small numbers proves nothing, and the other sums decide.
+        boolean isSmall = takesSingles && isAnchored && digits <= 0 && matches == filled && matches > 1;
+        if (count == 1 || isSmall || (taken == foreseen && digits <= COST)) {
             singles++;
         } else if (digits > (isAnchored && takesWeak ? 0 : MIN_ADRIFT)) {
             hasWeak |= digits <= MIN_ADRIFT;
