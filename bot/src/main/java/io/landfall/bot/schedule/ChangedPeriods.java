@@ -23,6 +23,9 @@ final class ChangedPeriods {
     /** More are a backlog, which gets one report of all rows. */
     private static final int MAX_PERIODS = 3;
 
+    /** A mistyped year can make a span of millions of days. */
+    private static final int MAX_PERIODS_OF_SLICE = 1_000;
+
     private final TotalRules rules;
     private final DeliveryRules calendar;
     private final boolean hasDates;
@@ -53,7 +56,8 @@ final class ChangedPeriods {
                 continue;
             }
             LocalDate day = slice.span().get().first().toLocalDate();
-            while (!day.isAfter(slice.span().get().last().toLocalDate())) {
+            LocalDate last = slice.span().get().last().toLocalDate();
+            for (int count = 0; count < MAX_PERIODS_OF_SLICE && !day.isAfter(last); count++) {
                 Delivery period = calendar.on(day);
                 periods.add(new Days(period.from(), period.to()));
                 day = period.to().plusDays(1);
