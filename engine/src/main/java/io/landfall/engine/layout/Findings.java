@@ -156,7 +156,8 @@ public record Findings(
                         total.label(),
                         header.get(wrong),
                         cells.getOrDefault(wrong, ""),
-                        sums.getOrDefault(wrong, ColumnSum.NONE)));
+                        sums.getOrDefault(wrong, ColumnSum.NONE),
+                        Totals.LEAVE_OUT));
             }
             Total checked = new Total(total.line(), total.label(), Map.of(), check.verdict());
             decisions.note(inWords(checked));

@@ -12,6 +12,8 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.reading.Question;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +50,17 @@ class TotalsTest {
             })
     void storesARowThatOnlyResemblesOne(String row) throws IOException {
         assertThat(Reading.of(ASK, HEADER + BODY + row).rows()).hasSize(4);
+    }
+
+    @Test
+    void recommendsKeepingAnItemThatIsCalledLikeATotalOnlyInASeries() throws IOException {
+        String text = IntStream.range(100, 130)
+                .mapToObj(n -> "item " + n + "," + n + "," + n + ".5\n")
+                .collect(Collectors.joining("", "name,pieces,amount\n", "Sum,3,4.5\nTia,7,8.5\n"));
+        DatasetContract older = Reading.contract(SecondLookTest.COLUMNS, "reading: ask");
+
+        assertThat(Reading.answered(SecondLookTest.SERIES, text, 0).rows()).hasSize(32);
+        assertThat(Reading.answered(older, text, 1).rows()).hasSize(32);
     }
 
     @Test

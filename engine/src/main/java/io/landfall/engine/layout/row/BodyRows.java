@@ -60,8 +60,9 @@ public final class BodyRows {
      * @param leftOut the lines that it has found to be no rows
      * @param rows receives each row of data
      * @param groups receives each line that is left out as the name of a group
+     * @param mayReorder whether the recommended answer comes first; under older contracts, programs rely on the numbers of answers
      */
-    public record Review(Map<Long, Kind> leftOut, Consumer<Row> rows, Consumer<Row> groups) {}
+    public record Review(Map<Long, Kind> leftOut, Consumer<Row> rows, Consumer<Row> groups, boolean mayReorder) {}
 
     private BodyRows(
             Frame frame,
@@ -100,7 +101,7 @@ public final class BodyRows {
         BodyRows rows = new BodyRows(
                 frame,
                 shape,
-                new Totals(shape, frame.names(), decisions, sampled),
+                new Totals(shape, frame.names(), decisions, sampled, review.mayReorder()),
                 hasTotals[0],
                 GroupSums.find(body, frame, shape),
                 decisions,

@@ -18,11 +18,9 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -41,13 +39,20 @@ public final class Totals {
     /** Fewer digits may be a sum by chance. */
     private static final int MIN_UNLABELLED_DIGITS = 5;
 
+    private static final int MIN_LONG_GROUP = 20;
+
     private final RowShape shape;
     private final List<String> names;
     private final Decisions decisions;
     private final boolean sampled;
+    private final boolean mayReorder;
     private final ColumnSum[] sums;
     private final List<Mark> marks = new ArrayList<>();
-    private final Set<String> decided = new HashSet<>();
+
+    /** By the answer that was recommended. */
+    private final Map<String, String> answers = new HashMap<>();
+
+    private boolean hasNotedKept;
     private long rows;
     private Row previous = new Row(0, List.of());
     private Optional<Row> leading = Optional.empty();
@@ -57,7 +62,8 @@ public final class Totals {
     private record Mark(long rows, List<ColumnSum> sums) {}
 
     /** If rows are only sampled, a total is recognised by its label, and remains to be checked. */
-    Totals(RowShape shape, List<String> names, Decisions decisions, boolean sampled) {
+    Totals(RowShape shape, List<String> names, Decisions decisions, boolean sampled, boolean mayReorder) {
+        this.mayReorder = mayReorder;
         this.shape = shape;
         this.names = names;
         this.decisions = decisions;
@@ -222,7 +228,8 @@ public final class Totals {
 
     /** Says once that a row with such a label is stored. */
     private boolean noteKept(Row row) {
-        if (decided.add("noted")) {
+        if (!hasNotedKept) {
+            hasNotedKept = true;
             decisions.note(
                     Message.of("reading.total-kept").with("line", row.line()).with("label", label(row)));
         }
@@ -255,11 +262,15 @@ public final class Totals {
 
     private double distance(Map.Entry<Integer, String> cell, Mark mark) {
         double sum = sum(cell.getKey(), mark).withPoint().doubleValue();
-        double value = WrittenNumber.of(cell.getValue())
+        double value = value(cell.getValue());
+        return Math.abs(sum - value) / Math.max(Double.MIN_NORMAL, Math.max(Math.abs(sum), Math.abs(value)));
+    }
+
+    private static double value(String written) {
+        return WrittenNumber.of(written)
                 .flatMap(number -> number.value("."))
                 .orElseThrow()
                 .doubleValue();
-        return Math.abs(sum - value) / Math.max(Double.MIN_NORMAL, Math.max(Math.abs(sum), Math.abs(value)));
     }
 
     private ColumnSum sum(int field, Mark mark) {
@@ -270,23 +281,39 @@ public final class Totals {
         return TotalCheck.of(numbers, field -> sum(field, mark));
     }
 
-    /** One answer holds for all totals of the file that disagree. */
+    /** One answer holds for all totals of the file that disagree, and one for all items with such a name. */
     private boolean settle(Row row, Mark mark) throws UnreadableFileException {
         TotalCheck check = check(shape.numbers(row), mark);
         int wrong = check.wrong();
-        if (wrong >= 0 && !decided.contains(LEAVE_OUT) && !decided.contains(KEEP)) {
-            boolean hasIdentity =
-                    identified(row, shape, -1) == shape.identifying().size()
-                            && check.matches() == 0
-                            && !isLarge(shape.numbers(row));
-            decided.add(decisions.decide(
-                    question(row.line(), label(row), names.get(wrong), row.text(wrong), sum(wrong, mark)),
-                    hasIdentity ? KEEP : LEAVE_OUT));
+        if (wrong < 0) {
+            return found(row, check.verdict());
         }
-        return (wrong < 0 || decided.contains(LEAVE_OUT)) && found(row, check.verdict());
+        boolean hasIdentity = identified(row, shape, -1) == shape.identifying().size()
+                && check.matches() == 0
+                && !isLarge(shape.numbers(row));
+        String recommended =
+                mayReorder && hasIdentity && !row.hasSum() && isSmall(shape.numbers(row), mark) ? KEEP : LEAVE_OUT;
+        if (!answers.containsKey(recommended)) {
+            Question question =
+                    question(row.line(), label(row), names.get(wrong), row.text(wrong), sum(wrong, mark), recommended);
+            answers.put(recommended, decisions.decide(question, hasIdentity ? KEEP : LEAVE_OUT));
+        }
+        return LEAVE_OUT.equals(answers.get(recommended)) && found(row, check.verdict());
     }
 
-    public static Question question(long line, String label, String column, String written, ColumnSum sum) {
+    /** Whether a long group has ten times each number or more, as it has of an item that is called "Sum". */
+    private boolean isSmall(SortedMap<Integer, String> numbers, Mark mark) {
+        return rows - mark.rows() >= MIN_LONG_GROUP
+                && numbers.entrySet().stream()
+                        .allMatch(cell -> 10 * Math.abs(value(cell.getValue()))
+                                <= Math.abs(sum(cell.getKey(), mark).withPoint().doubleValue()));
+    }
+
+    /** Asks about a total that disagrees; {@code recommended} is {@link #LEAVE_OUT} or {@link #KEEP}. */
+    public static Question question(
+            long line, String label, String column, String written, ColumnSum sum, String recommended) {
+        Choice leaveOut = new Choice(LEAVE_OUT, Message.of("question.total.leave-out"));
+        Choice keep = new Choice(KEEP, Message.of("question.total.keep"));
         boolean hasComma = WrittenNumber.of(written).orElseThrow().withPoint().isEmpty();
         BigDecimal computed = hasComma ? sum.withComma() : sum.withPoint();
         return new Question(
@@ -299,10 +326,9 @@ public final class Totals {
                         .with("column", Decisions.shown(column))
                         .with("total", written)
                         .with("sum", Decisions.shown(computed.toPlainString().replace('.', hasComma ? ',' : '.'))),
-                List.of(
-                        new Choice(LEAVE_OUT, Message.of("question.total.leave-out")),
-                        new Choice(KEEP, Message.of("question.total.keep")),
-                        Decisions.refusal()));
+                recommended.equals(KEEP)
+                        ? List.of(keep, leaveOut, Decisions.refusal())
+                        : List.of(leaveOut, keep, Decisions.refusal()));
     }
 
     private boolean found(Row row, Verdict verdict) {

@@ -58,7 +58,12 @@ public final class SecondLook {
         SecondLook look = new SecondLook(frame, shape, doubts);
         Decisions provisional = doubts.decisions().provisional();
         BodyRows.Sorted sorted = BodyRows.sort(
-                body, frame, shape, provisional, sampled, new BodyRows.Review(Map.of(), look::add, look::addGroup));
+                body,
+                frame,
+                shape,
+                provisional,
+                sampled,
+                new BodyRows.Review(Map.of(), look::add, look::addGroup, doubts.asks()));
         look.judge();
         if (!look.leftOut.isEmpty() || !provisional.isUntouched()) {
             sorted = BodyRows.sort(
@@ -67,7 +72,7 @@ public final class SecondLook {
                     shape,
                     doubts.decisions(),
                     sampled,
-                    new BodyRows.Review(look.leftOut, row -> {}, row -> {}));
+                    new BodyRows.Review(look.leftOut, row -> {}, row -> {}, doubts.asks()));
         }
         sorted.account().groups(look.levels);
         return sorted;
