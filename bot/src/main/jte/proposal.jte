@@ -1,4 +1,5 @@
 @import io.landfall.bot.contracts.EditorForm
+@import io.landfall.bot.contracts.ShownHeaders
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
@@ -44,6 +45,13 @@
     @template.editor.understood(texts, form)
     @if(survey.isPresent())@template.editor.forecast(texts, contract, survey.get())@endif
   </div>
+  @if(survey.isPresent() && survey.get().headers().isPresent())
+    <form id="headers" class="proposed-headers" data-key="${contract.sha256()}" data-send="/datasets/${proposed.dataset()}/propose">
+      <h2>${texts.get("editor.headers")}</h2>
+      <p class="hint">${texts.get("editor.headers.proposed")}</p>
+      @template.editor.headers(texts, new ShownHeaders(contract, survey.get().headers().get(), true))
+    </form>
+  @endif
   <form id="accept" class="fields decide senders" data-send="/datasets/${proposed.dataset()}/accept" data-then="${proposed.source().contains("/") ? "/?dataset=" + proposed.dataset() : "/"}"
     data-confirm="${proposed.answered() < proposed.questions().size() ? texts.get("proposal.open") : ""}">
     <label>${texts.get("editor.title")}<input type="text" name="title" value="${contract.title()}" required maxlength="200" autocomplete="off"></label>
@@ -71,7 +79,7 @@
   @template.table(texts = texts, sample = proposed.sample(), titles = contract::titleOf)
   <h2>${texts.get("columns")}</h2>
   @template.columns(texts = texts, values = form.values())
-  @if(!proposed.edits().isEmpty())
+  @if(!proposed.edits().isEmpty() || (survey.isPresent() && !survey.get().matches().isEmpty()))
     <p><button data-post="/datasets/${proposed.dataset()}/revert">${texts.get("editor.undo.all")}</button></p>
   @endif
   <details class="senders"><summary>${texts.get("editor.sql-names")}</summary>

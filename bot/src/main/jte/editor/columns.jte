@@ -1,9 +1,6 @@
 @import io.landfall.bot.contracts.ShownHeaders
 @import io.landfall.bot.text.Texts
 @import io.landfall.bot.person.Person
-@import io.landfall.contract.dataset.Column
-@import io.landfall.contract.internal.columns.ColumnChoices
-@import io.landfall.contract.internal.columns.HeaderTimeline
 @import java.util.List
 @import java.util.Optional
 @param Texts texts
@@ -17,53 +14,12 @@
     @template.pending(texts = texts, message = message)
   @else
     !{ShownHeaders shown = headers.get();}
-    !{List<HeaderTimeline.Period> periods = shown.timeline().periods();}
     !{String dataset = shown.contract().dataset();}
     <p class="hint">${shown.waiting() > 0 ? texts.get("editor.headers.hint") : texts.get("editor.headers.settled")}</p>
     <form id="headers" data-keep="${shown.contract().sha256()}${shown.timeline().question()}" data-send="/datasets/${dataset}/columns" data-then="/?dataset=${dataset}">
       <input type="hidden" name="question" value="${shown.timeline().question()}">
       <input type="hidden" name="choice" value="${shown.timeline().choice()}">
-      @if(!shown.changing().isEmpty())
-        <div class="wide" tabindex="0" role="region" aria-label="${texts.get("editor.headers")}">
-          <table>
-            <thead>
-              <tr>
-                <th scope="col">${texts.get("editor.headers.header")}</th>
-                <th scope="col">${texts.get("editor.headers.column")}</th>
-                @for(HeaderTimeline.Period period : periods)
-                  <th scope="col" class="period">${ShownHeaders.days(period, texts)}@if(period.waiting() > 0)<small>${texts.get("questions.waiting", period.waiting())}</small>@endif</th>
-                @endfor
-              </tr>
-            </thead>
-            <tbody>
-              @for(HeaderTimeline.Spelling spelling : shown.changing())
-                <tr class="${spelling.open() ? "open" : ""}">
-                  <td><bdi>${spelling.header()}</bdi><small><bdi>${String.join(" · ", spelling.values())}</bdi></small></td>
-                  <td>
-                    @if(spelling.open())
-                      <select name="${ShownHeaders.field(spelling)}" aria-label="${spelling.header()}">
-                        @for(Column column : shown.candidates(spelling))
-                          <option value="${column.name()}" selected="${column.name().equals(spelling.column())}">${column.title()}</option>
-                        @endfor
-                        <option value="${ColumnChoices.ADD}" selected="${spelling.column().equals(ColumnChoices.ADD)}">${texts.get("editor.headers.new")}</option>
-                        <option value="${ColumnChoices.LEAVE_OUT}">${texts.get("editor.match.leave")}</option>
-                      </select>
-                    @else
-                      <bdi>${spelling.column().equals(ColumnChoices.LEAVE_OUT) ? texts.get("editor.headers.left-out") : shown.contract().titleOf(spelling.column())}</bdi>
-                    @endif
-                  </td>
-                  @for(int period = 0; period < periods.size(); period++)
-                    <td class="period">@if(spelling.periods().contains(period))<span class="present" role="img" aria-label="${texts.get("editor.headers.present")}"></span>@endif</td>
-                  @endfor
-                </tr>
-              @endfor
-            </tbody>
-          </table>
-        </div>
-      @endif
-      @if(!shown.steady().isEmpty())
-        <p class="hint">${texts.get("editor.headers.steady")} <bdi>${String.join(", ", shown.steady())}</bdi></p>
-      @endif
+      @template.editor.headers(texts, shown)
       @if(shown.waiting() > 0)
         <p class="actions senders"><button class="main">${texts.get("editor.headers.apply", shown.waiting())}</button></p>
       @endif

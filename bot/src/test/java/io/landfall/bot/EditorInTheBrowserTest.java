@@ -220,6 +220,10 @@ final class EditorInTheBrowserTest {
     }
 
     private static void propose(Optional<Forecast> forecast) {
+        propose(forecast, Optional.empty());
+    }
+
+    private static void propose(Optional<Forecast> forecast, Optional<HeaderTimeline> headers) {
         ContractEditor editor = editor(HARVEST.replace("harvest", "fields").replace("<b>хозяйств</b>", "полей"));
         Edits.apply(
                 List.of(
@@ -247,7 +251,9 @@ final class EditorInTheBrowserTest {
                                 "1",
                                 List.of(new Survey.Remark("<i>план.pdf", Message.of("draft.description"))),
                                 List.of("Урожай - погода"),
-                                forecast)));
+                                forecast,
+                                headers,
+                                Map.of())));
     }
 
     @ParameterizedTest
@@ -273,6 +279,7 @@ final class EditorInTheBrowserTest {
         assertThat(browser.await("#forecast .message").getText()).contains("2", "3");
         assertThat(browser.await("#unfit").getText()).contains("<i>план.pdf");
         assertThat(browser.await("#senders summary").getText()).contains("Заря, Луч");
+        assertThat(browser.all("#headers")).isEmpty();
         assertThat(PageFit.problems(browser, "proposal-" + language)).isEmpty();
 
         choose("[data-member=kind]", "cumulative");
@@ -285,6 +292,38 @@ final class EditorInTheBrowserTest {
                         Edit.of("", Attribute.SERIES, Map.of("kind", "cumulative")),
                         Edit.of("", Attribute.KEY, List.of()));
         browser.await("#accept button:enabled");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "ru"})
+    void changesOneMatchOfAProposal(String language) throws Exception {
+        LocalDate june = LocalDate.of(2026, 6, 30);
+        List<Integer> both = List.of(0, 1);
+        List<Period> periods =
+                List.of(new Period(june.minusMonths(2), june, 0), new Period(june.plusDays(31), june.plusDays(31), 0));
+        List<Spelling> spellings = List.of(
+                new Spelling("День", "day", false, both, both, List.of("30.06.2026")),
+                new Spelling("Тонн", "tons", true, both, List.of(0), List.of("41", "38")),
+                new Spelling("Номер талона", "ticket", true, both, List.of(0), List.of("Т-17")),
+                new Spelling("<i>Тара", "tons", true, List.of(1), List.of(1), List.of("39", "42")),
+                new Spelling("Примечание", "note", true, List.of(1), List.of(1), List.of("сухое")));
+        propose(
+                Optional.of(new Forecast(3, Map.of("2026-06", 12L), List.of(), 0, List.of(), List.of())),
+                Optional.of(new HeaderTimeline(periods, spellings, "", "", "")));
+        open(language, "/datasets/fields");
+
+        assertThat(browser.await("#headers").getText()).contains("<i>Тара", "39 · 42");
+        assertThat(new Select(browser.await("[name='header.<i>Тара']")).getOptions())
+                .extracting(option -> option.getDomAttribute("value"))
+                .containsExactly("ticket", "tons", "+");
+        assertThat(PageFit.problems(browser, "proposed-headers-" + language)).isEmpty();
+        choose("[name='header.<i>Тара']", "+");
+
+        assertThat(ColumnChoices.parse(answer("propose").getOrDefault("changes", ""))
+                        .orElseThrow()
+                        .headers())
+                .contains(new ColumnChoices.Header("<i>Тара", "+"), new ColumnChoices.Header("Тонн", "tons"));
+        browser.await("#headers select:enabled");
     }
 
     @Test
@@ -311,13 +350,34 @@ final class EditorInTheBrowserTest {
                                 new Period(june.plusMonths(1), june.plusMonths(1), 1),
                                 new Period(june.plusMonths(2), june.plusMonths(3), 2)),
                         List.of(
-                                new Spelling("День", "day", false, List.of(0, 1, 2), List.of("30.06.2026")),
-                                new Spelling("Номер талона", "ticket", false, List.of(0), List.of("Т-17", "Т-18")),
-                                new Spelling("Тонн", "tons", false, List.of(0, 1), List.of("41", "38", "40")),
-                                new Spelling("Примечание", "note", false, List.of(0, 1), List.of("сухое")),
-                                new Spelling("Номер талонов", "ticket", true, List.of(1, 2), List.of("Т-31", "Т-32")),
-                                new Spelling("Вес", "+", true, List.of(2), List.of("39", "42")),
-                                new Spelling("<i>Поле", "+", true, List.of(2), List.of("Дальнее", "<b>Луг"))),
+                                new Spelling(
+                                        "День",
+                                        "day",
+                                        false,
+                                        List.of(0, 1, 2),
+                                        List.of(0, 1, 2),
+                                        List.of("30.06.2026")),
+                                new Spelling(
+                                        "Номер талона",
+                                        "ticket",
+                                        false,
+                                        List.of(0),
+                                        List.of(0),
+                                        List.of("Т-17", "Т-18")),
+                                new Spelling(
+                                        "Тонн", "tons", false, List.of(0, 1), List.of(0, 1), List.of("41", "38", "40")),
+                                new Spelling(
+                                        "Примечание", "note", false, List.of(0, 1), List.of(0, 1), List.of("сухое")),
+                                new Spelling(
+                                        "Номер талонов",
+                                        "ticket",
+                                        true,
+                                        List.of(1, 2),
+                                        List.of(1, 2),
+                                        List.of("Т-31", "Т-32")),
+                                new Spelling("Вес", "+", true, List.of(2), List.of(2), List.of("39", "42")),
+                                new Spelling(
+                                        "<i>Поле", "+", true, List.of(2), List.of(2), List.of("Дальнее", "<b>Луг"))),
                         "column@1f",
                         "proposed []",
                         ""));

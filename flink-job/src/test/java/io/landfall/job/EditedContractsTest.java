@@ -2,6 +2,7 @@ package io.landfall.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
@@ -172,6 +173,43 @@ class EditedContractsTest {
         for (String name : List.of("knigi/Омск январь.csv", "./knigi/Омск январь.csv", "../datasets/nuts.odcs.yaml")) {
             assertThat(ask("join", "nuts", Map.of("name", name))).startsWith("No such file");
         }
+    }
+
+    @Test
+    void undoesOneMatchOfAProposalAndKeepsThatWhenMoreFilesCome() throws Exception {
+        propose(
+                "ferry 2026-01.csv",
+                "Day,Boat,Skipper,Revenue\n2026-01-14,Gull,Alder,501\n2026-01-15,Tern,Birch,502\n",
+                "ferry");
+        String later = "Day,Boat,Captain,Fuel\n2026-02-14,Gull,Alder,503\n2026-02-15,Tern,Birch,504\n";
+        propose("ferry 2026-02.csv", later, "ferry");
+        assertThat(proposedColumns("ferry")).containsExactly("day", "boat", "skipper", "revenue");
+
+        String fuel = "[{\"header\": \"Fuel\", \"column\": \"?\"}]";
+        assertThat(ask("propose", "ferry", Map.of("changes", fuel.replace("?", "skipper"))))
+                .contains("'Fuel' can't be");
+        ask("propose", "ferry", Map.of("changes", fuel.replace("?", "+")));
+        assertThat(proposedColumns("ferry")).containsExactly("day", "boat", "skipper", "revenue", "fuel");
+        ask("revert", "ferry", Map.of());
+        assertThat(proposedColumns("ferry")).doesNotContain("fuel");
+        ask("propose", "ferry", Map.of("changes", fuel.replace("?", "+")));
+
+        propose("ferry 2026-03.csv", later.replace("-02-", "-03-").replace(",5", ",6"), "ferry");
+        assertThat(proposedColumns("ferry")).containsExactly("day", "boat", "captain", "revenue", "fuel");
+        ask("accept", "ferry", Map.of());
+        assertThat(values("captain || revenue", job.closed("ferry", "ferry 2026-01.csv", 1)))
+                .containsExactly("Alder501.00", "Birch502.00");
+        assertThat(values("fuel", job.closed("ferry", "ferry 2026-02.csv", 1))).containsExactly("503", "504");
+        assertThat(values("fuel", job.closed("ferry", "ferry 2026-03.csv", 1))).containsExactly("603", "604");
+    }
+
+    private static List<String> proposedColumns(String proposal) throws Exception {
+        return Json.read(hdfs.readExisting(Layout.draft(proposal)), ProposedContract.class)
+                .contract()
+                .columns()
+                .stream()
+                .map(Column::name)
+                .toList();
     }
 
     private static void propose(String name, String rows, String proposal) throws Exception {

@@ -18,6 +18,8 @@ import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.internal.columns.ColumnChoices;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.store.ContractSet;
@@ -71,6 +73,12 @@ public final class DatasetPages implements WebFeature {
         routes.post("/datasets/{dataset}/propose", context -> {
             String column = context.formParam("column");
             Request request = Verb.PROPOSE.with(Argument.DATASET, dataset(context));
+            List<ColumnChoices.Header> matches =
+                    ShownHeaders.chosen(context.formParamMap()).headers();
+            if (!matches.isEmpty()) {
+                commands.answer(context, request.with(Argument.CHANGES, Json.text(matches)));
+                return;
+            }
             commands.answer(
                     context,
                     column == null

@@ -78,7 +78,7 @@ final class EditorPages implements WebFeature {
                 "editor/columns",
                 Map.of(
                         "headers",
-                        json.map(bytes -> new ShownHeaders(contract, Json.read(bytes, HeaderTimeline.class))),
+                        json.map(bytes -> new ShownHeaders(contract, Json.read(bytes, HeaderTimeline.class), false)),
                         "message",
                         result.map(CommandResult::coded)
                                 .map(Pages.texts(context)::said)

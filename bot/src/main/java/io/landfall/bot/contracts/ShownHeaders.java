@@ -10,13 +10,18 @@ import io.landfall.contract.internal.columns.HeaderTimeline.Spelling;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The headers of a dataset against time, ordered for people. */
-public record ShownHeaders(DatasetContract contract, HeaderTimeline timeline) {
+/**
+ * The headers of a dataset against time, ordered for people.
+ *
+ * @param isProposal whether the contract is only proposed, so that each change is applied at once
+ */
+public record ShownHeaders(DatasetContract contract, HeaderTimeline timeline, boolean isProposal) {
     private static final String FIELD = "header.";
 
-    /** The headers that not all periods have. Those of one column stand together, and new columns last. */
+    /** The headers that not all files have. Those of one column stand together, and new columns last. */
     public List<Spelling> changing() {
         return timeline.spellings().stream()
                 .filter(spelling -> !isSteady(spelling))
@@ -35,19 +40,21 @@ public record ShownHeaders(DatasetContract contract, HeaderTimeline timeline) {
     }
 
     private boolean isSteady(Spelling spelling) {
+        Set<Integer> layouts = Set.copyOf(spelling.layouts());
         return !spelling.open()
-                && spelling.periods().size() == timeline.periods().size();
+                && timeline.spellings().stream().allMatch(other -> layouts.containsAll(other.layouts()));
     }
 
     /** The columns that an open header can be: those that none of its files has under another name. */
     public List<Column> candidates(Spelling open) {
+        Set<String> taken = timeline.spellings().stream()
+                .filter(other -> (isProposal || !other.open()) && open.meets(other))
+                .map(Spelling::column)
+                .collect(Collectors.toSet());
         return contract.columns().stream()
                 .filter(contract.reading()::hasField)
-                .filter(column -> column.name().equals(open.column())
-                        || timeline.spellings().stream()
-                                .filter(other -> !other.open() && other.column().equals(column.name()))
-                                .flatMap(other -> other.periods().stream())
-                                .noneMatch(open.periods()::contains))
+                .filter(column -> !isProposal || column.position() == 0)
+                .filter(column -> column.name().equals(open.column()) || !taken.contains(column.name()))
                 .toList();
     }
 

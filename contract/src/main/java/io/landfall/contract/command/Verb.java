@@ -76,7 +76,7 @@ public enum Verb {
             TERMINAL,
             CHAT,
             PAGE),
-    PROPOSE(JOB, SENDER, Message.of("verb.propose"), List.of(DATASET), List.of(ANSWERS, RENAME)),
+    PROPOSE(JOB, SENDER, Message.of("verb.propose"), List.of(DATASET), List.of(ANSWERS, RENAME, CHANGES)),
     TRY(JOB, SENDER, Message.of("verb.try"), List.of(DATASET), List.of(CHANGES), PAGE, UNRECORDED),
     EDIT(JOB, SENDER, Message.of("verb.edit"), List.of(DATASET, CHANGES), List.of(CONTRACT), PAGE),
     REVERT(JOB, SENDER, Message.of("verb.revert"), List.of(DATASET), List.of(CONTRACT), PAGE),

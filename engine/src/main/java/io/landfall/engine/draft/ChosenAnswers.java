@@ -10,6 +10,8 @@ import java.util.Map;
 public final class ChosenAnswers implements Questions {
     private final List<Integer> chosen;
     private final Map<String, String> names;
+    private final Map<String, String> matches;
+    private final List<Question> earlier;
     private final List<Question> asked = new ArrayList<>();
 
     /**
@@ -19,12 +21,33 @@ public final class ChosenAnswers implements Questions {
      * @param names other names for columns
      */
     public ChosenAnswers(List<Integer> chosen, Map<String, String> names) {
-        this.chosen = List.copyOf(chosen);
+        this(chosen, names, Map.of(), List.of());
+    }
+
+    /**
+     * The same with {@link #matches}.
+     *
+     * @param earlier answered questions of another draft; their answers follow the chosen ones, up to the first new question
+     */
+    public ChosenAnswers(
+            List<Integer> chosen, Map<String, String> names, Map<String, String> matches, List<Question> earlier) {
+        this.matches = Map.copyOf(matches);
+        this.earlier = new ArrayList<>(earlier);
+        this.chosen = new ArrayList<>(chosen);
         this.names = Map.copyOf(names);
     }
 
     @Override
     public int choose(Message question, List<Message> answers, int preselected) {
+        if (asked.size() == chosen.size()) {
+            earlier.stream()
+                    .filter(each -> each.text().equals(question.english()))
+                    .findFirst()
+                    .ifPresent(same -> {
+                        chosen.add(same.chosen());
+                        earlier.remove(same);
+                    });
+        }
         int wanted = asked.size() < chosen.size() ? chosen.get(asked.size()) : preselected;
         int answer = wanted < answers.size() ? wanted : preselected;
         asked.add(new Question(question, answers, answer));
@@ -39,6 +62,16 @@ public final class ChosenAnswers implements Questions {
     @Override
     public boolean isAnswered() {
         return asked.size() <= chosen.size();
+    }
+
+    @Override
+    public Map<String, String> matches() {
+        return matches;
+    }
+
+    /** How many of the first questions a person has answered. */
+    public int answered() {
+        return Math.min(chosen.size(), asked.size());
     }
 
     /** What was asked so far. */

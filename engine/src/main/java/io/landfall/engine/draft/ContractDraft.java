@@ -14,6 +14,7 @@ import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.header.HeaderHistory;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.trial.ContractTrial;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
@@ -36,8 +37,14 @@ import java.util.function.Consumer;
  * @param contract the same, as the job reads it
  * @param trials what it makes of each file's rows, with the likeliest answer to each question; none in a {@link FolderDraft}
  * @param waiting what these files would wait for
+ * @param headers those of its files, if they differ; none once it is tried
  */
-public record ContractDraft(String yaml, DatasetContract contract, List<ContractTrial> trials, List<Message> waiting) {
+public record ContractDraft(
+        String yaml,
+        DatasetContract contract,
+        List<ContractTrial> trials,
+        List<Message> waiting,
+        List<HeaderHistory.File> headers) {
     private static final int MOST_REJECTS = 20;
 
     /**
@@ -56,7 +63,7 @@ public record ContractDraft(String yaml, DatasetContract contract, List<Contract
         String name = dataset.isEmpty()
                 ? CleanNames.dataset(FileKind.stem(files.get(0).name()))
                 : dataset;
-        return tried(TableDraft.document(samples, name, "", questions), files);
+        return tried(TableDraft.of(samples, name, "", questions).yaml(), files);
     }
 
     /** This draft as release 1.1 can read it. */
@@ -76,7 +83,7 @@ public record ContractDraft(String yaml, DatasetContract contract, List<Contract
         ContractEditor editor = new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
         change.accept(editor);
         String changed = new String(editor.document(), StandardCharsets.UTF_8);
-        return new ContractDraft(changed, read(changed), trials, waiting);
+        return new ContractDraft(changed, read(changed), trials, waiting, headers);
     }
 
     static DatasetContract read(String yaml) {
@@ -95,7 +102,7 @@ public record ContractDraft(String yaml, DatasetContract contract, List<Contract
         for (SourceFile file : files) {
             trials.add(trial(contract, file, assume));
         }
-        return new ContractDraft(yaml, contract, trials, List.copyOf(waiting.values()));
+        return new ContractDraft(yaml, contract, trials, List.copyOf(waiting.values()), List.of());
     }
 
     private static ContractTrial trial(DatasetContract contract, SourceFile file, Decisions.Asker assume)

@@ -6,11 +6,13 @@ import io.landfall.engine.draft.CleanNames.Heading;
 import io.landfall.engine.draft.ColumnDraft.Values;
 import io.landfall.engine.draft.ColumnProfile.Sign;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.header.HeaderHistory;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.value.Periods;
 import io.landfall.format.source.UnreadableFileException;
 import java.nio.charset.Charset;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -37,6 +39,7 @@ final class DraftColumns {
     private final Questions questions;
     private final boolean hasSheets;
     private final int levels;
+    private final List<HeaderHistory.File> heads;
 
     /** Merges the columns of some files, and decides how each file spells its values. The first file gives the order. */
     DraftColumns(List<FileSample> files, Questions questions, Decisions decisions) throws UnreadableFileException {
@@ -45,6 +48,7 @@ final class DraftColumns {
         this.hasSheets =
                 2 * files.stream().filter(file -> file.tables().size() > 1).count() >= files.size();
         DraftHeaders headers = new DraftHeaders(files, questions);
+        this.heads = headers.heads();
         DraftSpellings.decide(files, headers, decisions);
         files.forEach(file -> file.tables().forEach(table -> add(table.columns(), headers)));
         columns.forEach(headers::name);
@@ -223,5 +227,16 @@ final class DraftColumns {
     /** The numbers of the fields that {@link #drafts} left out, since they have neither a name nor a value. */
     List<Integer> leftOut() {
         return leftOut;
+    }
+
+    /** The {@link DraftHeaders#heads}, dated by their rows where their paths have no date. */
+    List<HeaderHistory.File> heads(List<SeenFile> files) {
+        Map<String, LocalDate> dates = new HashMap<>();
+        files.forEach(
+                file -> file.date().ifPresent(date -> dates.put(file.sample().name(), date)));
+        return heads.stream()
+                .map(head ->
+                        new HeaderHistory.File(head.name(), Optional.ofNullable(dates.get(head.name())), head.fields()))
+                .toList();
     }
 }

@@ -34,12 +34,17 @@ final class DraftHeaders {
 
     private final List<FileSample.Table> tables = new ArrayList<>();
 
+    private final List<HeaderHistory.File> heads = new ArrayList<>();
+
+    /** The keys of the columns that a person has decided. No two of them are joined. */
+    private final Set<String> decided = new HashSet<>();
+
     DraftHeaders(List<FileSample> files, Questions questions) {
         files.forEach(file -> tables.addAll(file.tables()));
         for (FileSample.Table table : tables) {
             Map<String, Integer> seen = new HashMap<>();
             for (ColumnProfile column : table.columns()) {
-                String key = HeaderKey.of(column.header) + " " + column.unpivot;
+                String key = key(HeaderKey.of(column.header), column.unpivot);
                 keys.put(column, key + " " + seen.merge(key, 1, Integer::sum));
             }
         }
@@ -47,16 +52,17 @@ final class DraftHeaders {
                 && keys.values().stream().distinct().count() * tables.size() > keys.size()
                 && tables.stream()
                         .allMatch(table -> table.found().dialect().header().present())) {
-            List<HeaderHistory.File> heads = files.stream()
+            files.stream()
                     .flatMap(file -> file.tables().stream()
                             .map(table -> new HeaderHistory.File(file.name(), file.dateOfPath(), fields(table))))
-                    .toList();
+                    .forEach(heads::add);
+            joinAsDecided(questions.matches());
             Map<Boolean, List<Match>> doubtful = new TreeMap<>();
             for (Match match : HeaderHistory.of(heads).matches()) {
                 if (match.isEvident() || !match.rivals().isEmpty()) {
                     join(match, questions);
-                } else {
-                    doubtful.computeIfAbsent(mayBeTwoMeasures(match, heads), any -> new ArrayList<>())
+                } else if (!areDecided(keyOf(match.earlier()), keyOf(match.later()))) {
+                    doubtful.computeIfAbsent(mayBeTwoMeasures(match), any -> new ArrayList<>())
                             .add(match);
                 }
             }
@@ -104,13 +110,34 @@ final class DraftHeaders {
     }
 
     /** Revenue and cost look alike, too. Numbers are likely renamed only if all files with one header precede those with the other. */
-    private static boolean mayBeTwoMeasures(Match match, List<HeaderHistory.File> heads) {
+    private boolean mayBeTwoMeasures(Match match) {
         List<Integer> earlier = match.earlier().files();
         Optional<LocalDate> last = heads.get(earlier.get(earlier.size() - 1)).date();
         Optional<LocalDate> next = heads.get(match.later().files().get(0)).date();
         return heads.get(earlier.get(0)).fields().get(match.earlier().field()).kind() == CellKind.NUMBER
                 && !match.hasSameMainWords()
                 && (last.isEmpty() || next.isEmpty() || !next.get().isAfter(last.get()));
+    }
+
+    /** A match ends when a file comes that has both headers. */
+    private void joinAsDecided(Map<String, String> matches) {
+        Map<String, String> columns = new HashMap<>();
+        new TreeMap<>(matches).forEach((header, column) -> {
+            String key = key(header, "") + " 1";
+            String first = columns.computeIfAbsent(column, any -> key);
+            if (canJoin(first, key)) {
+                merge(first, key);
+            }
+            decided.add(key);
+        });
+    }
+
+    private static String key(String header, String unpivot) {
+        return header + " " + unpivot;
+    }
+
+    private boolean areDecided(String one, String other) {
+        return decided.contains(one) && decided.contains(other);
     }
 
     private void joinIfConfirmed(List<Match> matches, boolean areLikelyApart, Questions questions) {
@@ -132,7 +159,7 @@ final class DraftHeaders {
     /** Among several new headers that are as similar, a person chooses. */
     private void join(Match match, Questions questions) {
         List<Spelling> candidates = Stream.concat(Stream.of(match.later()), match.rivals().stream())
-                .filter(later -> canJoin(match.earlier(), later))
+                .filter(later -> canJoin(keyOf(match.earlier()), keyOf(later)))
                 .toList();
         int chosen = candidates.size() < 2
                 ? 0
@@ -145,23 +172,34 @@ final class DraftHeaders {
                                 .toList(),
                         0);
         if (chosen < candidates.size()) {
-            String kept = keyOf(match.earlier());
-            String gone = keyOf(candidates.get(chosen));
-            keys.replaceAll((column, key) -> key.equals(gone) ? kept : key);
+            merge(keyOf(match.earlier()), keyOf(candidates.get(chosen)));
         }
     }
 
-    private boolean canJoin(Spelling earlier, Spelling later) {
-        List<String> both = List.of(keyOf(earlier), keyOf(later));
-        return tables.stream()
-                .allMatch(table -> table.columns().stream()
-                                .filter(column -> both.contains(keyOf(column)))
-                                .count()
-                        < 2);
+    private void merge(String kept, String gone) {
+        keys.replaceAll((column, key) -> key.equals(gone) ? kept : key);
+        if (decided.contains(gone)) {
+            decided.add(kept);
+        }
+    }
+
+    private boolean canJoin(String one, String other) {
+        List<String> both = List.of(one, other);
+        return !areDecided(one, other)
+                && tables.stream()
+                        .allMatch(table -> table.columns().stream()
+                                        .filter(column -> both.contains(keyOf(column)))
+                                        .count()
+                                < 2);
     }
 
     private String keyOf(Spelling spelling) {
         return keyOf(tables.get(spelling.files().get(0)).columns().get(spelling.field()));
+    }
+
+    /** The header of each table as it is written; none if all are the same. */
+    List<HeaderHistory.File> heads() {
+        return heads;
     }
 
     /** Equal for the fields of one column. */

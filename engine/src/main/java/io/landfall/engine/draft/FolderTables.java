@@ -127,8 +127,7 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
             List<FileSample> files = Stream.concat(
                             Stream.of(lead), samples.stream().filter(file -> !file.equals(lead)))
                     .toList();
-            String yaml = TableDraft.document(files, dataset, title, questions);
-            return new ContractDraft(yaml, ContractDraft.read(yaml), List.of(), List.of());
+            return TableDraft.of(files, dataset, title, questions);
         }
     }
 

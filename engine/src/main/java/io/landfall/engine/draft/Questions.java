@@ -2,6 +2,7 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.message.Message;
 import java.util.List;
+import java.util.Map;
 
 /** Answers what a file alone can't answer. */
 @FunctionalInterface
@@ -27,5 +28,10 @@ public interface Questions {
     /** The name that somebody wants for a column, in the place of the one that its header gives. */
     default String name(String column) {
         return column;
+    }
+
+    /** What a person decided about normalised headers: those with equal values are one column, and those with different values are not. */
+    default Map<String, String> matches() {
+        return Map.of();
     }
 }

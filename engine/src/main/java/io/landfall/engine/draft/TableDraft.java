@@ -30,11 +30,11 @@ final class TableDraft {
     private TableDraft() {}
 
     /**
-     * The document. The first file gives the declared spelling. The samples can't be used again.
+     * The draft, without trials. The first file gives the declared spelling. The samples can't be used again.
      *
      * @param title empty: taken from the first file's name
      */
-    static String document(List<FileSample> samples, String dataset, String title, Questions questions)
+    static ContractDraft of(List<FileSample> samples, String dataset, String title, Questions questions)
             throws IOException {
         DraftAsker asker = new DraftAsker(questions);
         List<FileSample> files = answered(samples, asker, questions);
@@ -68,7 +68,8 @@ final class TableDraft {
         boolean isRecording = plain.report()
                 .filter(report -> report.form().startsWith("recording"))
                 .isPresent();
-        return files.size() == 1 || isRecording ? yaml : withRelations(yaml, plain, seen, questions);
+        String whole = files.size() == 1 || isRecording ? yaml : withRelations(yaml, plain, seen, questions);
+        return new ContractDraft(whole, ContractDraft.read(whole), List.of(), List.of(), columns.heads(seen));
     }
 
     /** The first table decides whether periods become rows. */

@@ -13,15 +13,19 @@ import io.landfall.engine.draft.ChosenAnswers;
 import io.landfall.engine.draft.ContractDraft;
 import io.landfall.engine.draft.FolderTables;
 import io.landfall.engine.draft.FolderTables.Kind;
+import io.landfall.engine.draft.ProposedHeaders;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.config.JobContracts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -49,6 +53,11 @@ public final class DraftFromInbox {
     record Read(WaitingFiles files, FolderTables tables) {
         List<String> paths(Kind kind) {
             return kind.files().stream().map(file -> files.file(file).path()).toList();
+        }
+
+        LocalDate modified(String name) {
+            return LocalDate.ofInstant(
+                    Objects.requireNonNull(files.byName().get(name)).modified(), ZoneOffset.UTC);
         }
 
         /** How many files a proposal and a kind have in common. */
@@ -103,7 +112,15 @@ public final class DraftFromInbox {
             List<Integer> answers,
             Map<String, String> names)
             throws IOException {
-        ChosenAnswers questions = new ChosenAnswers(answers, names);
+        Map<String, String> matches =
+                before.flatMap(ProposedContract::survey).map(Survey::matches).orElse(Map.of());
+        ChosenAnswers questions = new ChosenAnswers(
+                answers,
+                names,
+                matches,
+                before.filter(any -> answers.isEmpty())
+                        .map(earlier -> earlier.questions().subList(0, earlier.answered()))
+                        .orElse(List.of()));
         ContractDraft plain = kind.draft(dataset, read.title(kind), questions);
         boolean isAllowed = NewProperties.areAllowed(hdfs);
         boolean staysInFolder = isAllowed && Folder.isName(read.files().folder());
@@ -120,8 +137,8 @@ public final class DraftFromInbox {
         ProposedContract proposed = ContractDraft.tried(draft.yaml(), List.of(tried))
                 .proposed(read.files().file(tried).path(), questions.asked(), names, moving)
                 .withEdits(before.map(ProposedContract::edits).orElse(List.of()))
-                .withAnswered(answers.size());
-        Survey survey = survey(read, kind);
+                .withAnswered(questions.answered());
+        Survey survey = survey(read, kind, draft, matches);
         return proposed.with(survey.with(before.filter(earlier -> earlier.yaml().equals(proposed.yaml()))
                 .flatMap(ProposedContract::survey)
                 .filter(earlier -> earlier.stamp().equals(survey.stamp()))
@@ -154,7 +171,7 @@ public final class DraftFromInbox {
                 .toList();
     }
 
-    private static Survey survey(Read read, Kind kind) {
+    private static Survey survey(Read read, Kind kind, ContractDraft draft, Map<String, String> matches) {
         return new Survey(
                 read.files().folder(),
                 read.paths(kind),
@@ -173,13 +190,15 @@ public final class DraftFromInbox {
                         .filter(title -> !title.isEmpty())
                         .limit(MAX_REMARKS)
                         .toList(),
-                Optional.empty());
+                Optional.empty(),
+                ProposedHeaders.timeline(draft, read::modified),
+                matches);
     }
 
     /**
      * Drafts a proposed contract once more, from the files that wait now.
      *
-     * @param answers places of the answers to its questions
+     * @param answers places of the answers to its questions; with none, the questions that come again keep theirs
      * @param names what columns are called instead of what their headers give
      */
     public ProposedContract again(

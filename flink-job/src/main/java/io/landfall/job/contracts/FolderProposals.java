@@ -163,10 +163,7 @@ final class FolderProposals {
     private Optional<Wait> again(Read read, Kind kind, ProposedContract before) throws IOException {
         ProposedContract again;
         try {
-            again = drafts.draft(read, kind, before.dataset(), Optional.of(before), before.given(), before.names());
-            if (!answeredTexts(again).equals(answeredTexts(before))) {
-                again = drafts.again(before, List.of(), before.names(), Instant.now());
-            }
+            again = drafts.draft(read, kind, before.dataset(), Optional.of(before), List.of(), before.names());
         } catch (IOException | RuntimeException e) { // new files may hold anything, and edits may no longer fit
             LOG.info("the proposal {} stays as it is", before.dataset(), e);
             again = before;
@@ -186,13 +183,6 @@ final class FolderProposals {
 
     private static boolean isUntouched(ProposedContract before, ProposedContract now) {
         return now.yaml().equals(before.yaml()) && now.answered() == before.answered();
-    }
-
-    private static List<String> answeredTexts(ProposedContract proposed) {
-        return proposed.questions().stream()
-                .limit(proposed.answered())
-                .map(ProposedContract.Question::text)
-                .toList();
     }
 
     /** In a shared folder, files go to the dataset whose table they have. Its contract gets patterns for them. */

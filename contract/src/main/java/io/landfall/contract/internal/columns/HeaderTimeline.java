@@ -1,7 +1,10 @@
 package io.landfall.contract.internal.columns;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.layout.Layout;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -21,7 +24,7 @@ public record HeaderTimeline(
     }
 
     /**
-     * Files in a row that have the same header.
+     * Days in a row whose files have the same headers. No day is in two periods.
      *
      * @param waiting how many of them wait with a question about their columns
      */
@@ -31,11 +34,23 @@ public record HeaderTimeline(
      * One header.
      *
      * @param column as in {@link ColumnChoices.Header}: what it is, or what is proposed if it is open
-     * @param open whether files wait to learn what it is
+     * @param open whether a person can choose what it is
      * @param periods the indexes of those that have it
+     * @param layouts the numbers of the sets of headers that have it; a period may have several, as of different senders
      * @param values a few, as written
      */
-    public record Spelling(String header, String column, boolean open, List<Integer> periods, List<String> values) {}
+    public record Spelling(
+            String header,
+            String column,
+            boolean open,
+            List<Integer> periods,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Integer> layouts,
+            List<String> values) {
+        /** Whether some file has both headers. */
+        public boolean meets(Spelling other) {
+            return !Collections.disjoint(layouts, other.layouts);
+        }
+    }
 
     /** Where that of a dataset is kept. */
     public static String path(String dataset) {

@@ -1,7 +1,11 @@
 package io.landfall.contract.internal.proposal;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.landfall.contract.internal.columns.HeaderTimeline;
 import io.landfall.contract.message.Message;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,6 +17,8 @@ import java.util.Optional;
  * @param unfit the files beside them that can't be read, and those that are no tables
  * @param otherKinds the titles of the folder's other kinds of tables
  * @param forecast empty until someone asks for it
+ * @param headers empty if all files have the same
+ * @param matches what a person decided: normalised headers with equal values are one column, and those with different values are not
  */
 public record Survey(
         String folder,
@@ -20,18 +26,26 @@ public record Survey(
         String stamp,
         List<Remark> unfit,
         List<String> otherKinds,
-        Optional<Forecast> forecast) {
+        Optional<Forecast> forecast,
+        Optional<HeaderTimeline> headers,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> matches) {
     /** Copies the lists. */
     public Survey {
         paths = List.copyOf(paths);
         unfit = List.copyOf(unfit);
         otherKinds = List.copyOf(otherKinds);
+        matches = Map.copyOf(matches);
     }
 
     /** About a file, by its path below the folder. */
     public record Remark(String name, Message text) {}
 
     public Survey with(Optional<Forecast> other) {
-        return new Survey(folder, paths, stamp, unfit, otherKinds, other);
+        return new Survey(folder, paths, stamp, unfit, otherKinds, other, headers, matches);
+    }
+
+    /** The same with other matches, which hold once the proposal is drafted again. */
+    public Survey withMatches(Map<String, String> other) {
+        return new Survey(folder, paths, stamp, unfit, otherKinds, forecast, headers, other);
     }
 }

@@ -4,7 +4,6 @@ import io.landfall.contract.answer.Choices;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.internal.columns.HeaderTimeline;
-import io.landfall.contract.internal.columns.HeaderTimeline.Period;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Span;
@@ -12,11 +11,11 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.date.NamedPeriod;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.FirstHeader;
 import io.landfall.engine.layout.header.HeaderHistory;
+import io.landfall.engine.layout.header.HeaderPeriods;
 import io.landfall.job.landing.commit.Commits;
 import io.landfall.job.landing.commit.KnownFile;
 import io.landfall.job.landing.commit.KnownFiles;
@@ -32,24 +31,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads the headers of a dataset's files from their raw copies: of those that wait with changed columns, and of some that count. */
 final class CollectHeaders {
     /** Of the files that count, evenly spread over time; of waiting files, so many different headers. */
     private static final int MAX_FILES = 30;
 
-    private static final int EXAMPLES = 3;
-    private static final int MAX_LENGTH = 40;
-
     private final Hdfs hdfs;
     private final KnownFiles known;
     private final DatasetContract contract;
 
     /** A header that was read, and the files that it stands for. */
-    private record Seen(Period period, FirstHeader header) {
-        List<String> names() {
-            return header.fields().stream().map(HeaderHistory.Field::header).toList();
+    private record Seen(List<LocalDate> days, boolean waits, FirstHeader header) {
+        Stream<HeaderPeriods.Dated> files() {
+            return days.stream().map(day -> new HeaderPeriods.Dated(day, waits, header.fields()));
         }
     }
 
@@ -82,8 +78,7 @@ final class CollectHeaders {
             Question question = alike.get(0).question().orElseThrow();
             List<LocalDate> dates =
                     alike.stream().map(CollectHeaders::dateOf).sorted().toList();
-            read(alike.get(0), new Period(dates.get(0), dates.get(dates.size() - 1), alike.size()))
-                    .ifPresent(seen::add);
+            read(alike.get(0), dates, true).ifPresent(seen::add);
             questions.add(question);
             for (ColumnChoices.Header each :
                     ColumnChoices.proposedBy(question).orElseThrow().headers()) {
@@ -91,11 +86,13 @@ final class CollectHeaders {
                         each.header(), each.column(), (one, other) -> one.equals(ColumnChoices.ADD) ? other : one);
             }
         }
-        List<Seen> periods = joined(seen);
+        seen.sort(Comparator.comparing(each -> each.days().get(0)));
+        HeaderPeriods periods =
+                new HeaderPeriods(seen.stream().flatMap(Seen::files).toList());
         Optional<Question> first = questions.stream().findFirst();
         return new HeaderTimeline(
-                periods.stream().map(Seen::period).toList(),
-                spellings(periods, proposed),
+                periods.periods(),
+                spellings(seen, periods, proposed),
                 first.map(Question::id).orElse(""),
                 first.map(question -> Choices.argument(question.choices().get(0)))
                         .orElse(""),
@@ -110,7 +107,7 @@ final class CollectHeaders {
         List<Seen> seen = new ArrayList<>();
         for (int n = 0; n < count; n++) {
             Version version = versions.get((int) ((long) n * (versions.size() - 1) / Math.max(1, count - 1)));
-            read(known.entry(version.stored().file()), new Period(dateOf(version), dateOf(version), 0))
+            read(known.entry(version.stored().file()), List.of(dateOf(version)), false)
                     .ifPresent(seen::add);
         }
         return seen;
@@ -132,12 +129,12 @@ final class CollectHeaders {
         return byQuestion.values().stream().limit(MAX_FILES).toList();
     }
 
-    private Optional<Seen> read(LedgerEntry entry, Period period) throws IOException {
+    private Optional<Seen> read(LedgerEntry entry, List<LocalDate> days, boolean waits) throws IOException {
         if (entry.raw().isEmpty() || !hdfs.exists(entry.raw().get().path())) {
             return Optional.empty();
         }
         return FirstHeader.of(contract, hdfs.original(entry.raw().get(), entry.bytes()), entry.allAnswers())
-                .map(header -> new Seen(period, header));
+                .map(header -> new Seen(days, waits, header));
     }
 
     private static LocalDate dateOf(Version version) {
@@ -156,30 +153,11 @@ final class CollectHeaders {
         return NamedPeriod.of(path).map(NamedPeriod::last).orElse(LocalDate.ofInstant(modified, ZoneOffset.UTC));
     }
 
-    private static List<Seen> joined(List<Seen> seen) {
-        List<Seen> periods = new ArrayList<>();
-        for (Seen next : seen.stream()
-                .sorted(Comparator.comparing(each -> each.period().first()))
-                .toList()) {
-            int last = periods.size() - 1;
-            if (last >= 0
-                    && periods.get(last).period().waiting() + next.period().waiting() == 0
-                    && periods.get(last).names().equals(next.names())) {
-                Period both = new Period(
-                        periods.get(last).period().first(), next.period().last(), 0);
-                periods.set(last, new Seen(both, next.header()));
-            } else {
-                periods.add(next);
-            }
-        }
-        return periods;
-    }
-
     /** Each header as it is written, since an answer goes by that. */
-    private List<HeaderTimeline.Spelling> spellings(List<Seen> periods, Map<String, String> proposed) {
-        List<List<String>> names = periods.stream().map(Seen::names).toList();
+    private List<HeaderTimeline.Spelling> spellings(
+            List<Seen> all, HeaderPeriods periods, Map<String, String> proposed) {
         Map<String, HeaderTimeline.Spelling> byHeader = new LinkedHashMap<>();
-        for (Seen seen : periods) {
+        for (Seen seen : all) {
             for (int field = 0; field < seen.header().fields().size(); field++) {
                 HeaderHistory.Field found = seen.header().fields().get(field);
                 int column = seen.header().columns().get(field);
@@ -187,21 +165,12 @@ final class CollectHeaders {
                 if (!found.header().isEmpty() && (isOpen || !byHeader.containsKey(found.header()))) {
                     byHeader.put(
                             found.header(),
-                            new HeaderTimeline.Spelling(
-                                    found.header(),
+                            periods.spelling(
+                                    found,
                                     column >= 0
                                             ? contract.columns().get(column).name()
                                             : proposed.getOrDefault(found.header(), ColumnChoices.LEAVE_OUT),
-                                    isOpen,
-                                    IntStream.range(0, names.size())
-                                            .filter(period -> names.get(period).contains(found.header()))
-                                            .boxed()
-                                            .toList(),
-                                    found.values().stream()
-                                            .distinct()
-                                            .limit(EXAMPLES)
-                                            .map(value -> UntrustedText.line(value, MAX_LENGTH))
-                                            .toList()));
+                                    isOpen));
                 }
             }
         }

@@ -3,10 +3,14 @@ package io.landfall.job.control.contracts;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.InvalidEditException;
+import io.landfall.contract.internal.columns.ColumnChoices;
+import io.landfall.contract.internal.columns.HeaderTimeline;
+import io.landfall.contract.internal.proposal.Survey;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
+import io.landfall.engine.draft.ProposedHeaders;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.contracts.DraftFromInbox;
@@ -20,10 +24,11 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** {@code propose}: drafts a proposed contract once more, with other answers to its questions or another name for a column. */
+/** {@code propose}: drafts a proposed contract once more, with other answers to its questions, other matches of headers or another name for a column. */
 public final class ProposeAgain implements Handler {
     private final Hdfs hdfs;
     private final ProposedContracts proposed;
@@ -40,10 +45,28 @@ public final class ProposeAgain implements Handler {
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
         String dataset = order.required(Argument.DATASET);
-        ProposedContract again = draft(order, proposed.required(dataset));
+        ProposedContract before = proposed.required(dataset);
+        Optional<String> changes = order.find(Argument.CHANGES);
+        ProposedContract again = draft(order, changes.isPresent() ? matched(before, changes.get()) : before);
         return Answer.done(Message.of("command.propose.done")
                 .with("passing", again.passing())
                 .with("rows", again.rows()));
+    }
+
+    private static ProposedContract matched(ProposedContract before, String changes) throws RefusedException {
+        Optional<ColumnChoices> chosen = ColumnChoices.parse(changes);
+        Optional<HeaderTimeline> shown = before.survey().flatMap(Survey::headers);
+        if (chosen.isEmpty() || shown.isEmpty()) {
+            throw new RefusedException(Message.of("answer.no-matches"));
+        }
+        Survey survey = before.survey().orElseThrow();
+        Map<String, String> matches = new TreeMap<>(survey.matches());
+        try {
+            matches.putAll(ProposedHeaders.matches(shown.get().spellings(), chosen.get()));
+        } catch (InvalidEditException e) {
+            throw new RefusedException(e.coded());
+        }
+        return before.with(survey.withMatches(matches));
     }
 
     /** Replaces a proposal by one with the answers and the name that a command gives. */
@@ -57,7 +80,7 @@ public final class ProposeAgain implements Handler {
     ProposedContract tried(Order order, ProposedContract before) throws RefusedException {
         List<Integer> answers = order.find(Argument.ANSWERS)
                 .map(given -> Stream.of(given.split(",")).map(Integer::valueOf).toList())
-                .orElseGet(before::given);
+                .orElse(List.of());
         Map<String, String> names = new TreeMap<>(before.names());
         List<List<Edit>> edits = new ArrayList<>(before.edits());
         order.find(Argument.RENAME).map(given -> given.split("=", 2)).ifPresent(given -> {

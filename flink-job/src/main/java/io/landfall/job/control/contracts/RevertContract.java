@@ -14,6 +14,7 @@ import io.landfall.job.landing.commit.Commits;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** {@code revert}: puts an earlier contract of a dataset into force again, or discards the edits of a proposed one. */
@@ -37,7 +38,12 @@ public final class RevertContract implements Handler {
     public Answer carryOut(Order order) throws IOException, RefusedException {
         Optional<ProposedContract> proposed = proposals.find(order.required(Argument.DATASET));
         if (proposed.isPresent()) {
-            drafting.draft(order, proposed.get().withEdits(List.of()));
+            ProposedContract plain = proposed.get().withEdits(List.of());
+            drafting.draft(
+                    order,
+                    plain.survey()
+                            .map(survey -> plain.with(survey.withMatches(Map.of())))
+                            .orElse(plain));
             return Answer.done(Message.of("edit.reverted"));
         }
         String dataset = order.dataset(contracts);
