@@ -1,6 +1,8 @@
 package io.landfall.engine.draft;
 
 import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.Vocabulary.Meaning;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Groups files by the kind of their table. Files with mostly the same headers are of one kind. Fewer common headers suffice where
- * one file follows the other, since columns drift over time.
+ * one file follows the other, since columns drift over time. Files whose paths state opposite measures are of different kinds.
  */
 final class TableKinds {
     private static final String PERIOD = " period";
@@ -82,8 +86,37 @@ final class TableKinds {
                             .thenComparing(FileSample::name))
                     .toList());
         }
-        kinds.sort(Comparator.comparingInt(kind -> -kind.size()));
-        return kinds;
+        return kinds.stream()
+                .flatMap(kind -> apart(kind, Meaning.PLAN, Meaning.ACTUAL))
+                .flatMap(kind -> apart(kind, Meaning.INCOME, Meaning.EXPENSE))
+                .sorted(Comparator.comparingInt(kind -> -kind.size()))
+                .toList();
+    }
+
+    /** Divides a kind if some paths state one measure, and some its opposite. Words that all paths have say nothing. */
+    private static Stream<List<FileSample>> apart(List<FileSample> kind, Meaning one, Meaning opposite) {
+        Map<String, List<String>> words = new HashMap<>();
+        kind.forEach(file -> words.computeIfAbsent(
+                file.series(), path -> List.of(Vocabulary.wordsOf(path).split(" ", -1))));
+        Set<String> common = new HashSet<>(words.values().iterator().next());
+        words.values().forEach(common::retainAll);
+        Map<String, List<Meaning>> stated = new HashMap<>();
+        words.forEach((path, all) -> {
+            String own = all.stream().filter(word -> !common.contains(word)).collect(Collectors.joining(" "));
+            stated.put(
+                    path,
+                    Stream.of(one, opposite)
+                            .filter(side -> Vocabulary.occursIn(side, own))
+                            .toList());
+        });
+        if (!stated.containsValue(List.of(one)) || !stated.containsValue(List.of(opposite))) {
+            return Stream.of(kind);
+        }
+        Map<List<Meaning>, List<FileSample>> sides = new LinkedHashMap<>();
+        kind.forEach(
+                file -> sides.computeIfAbsent(stated.getOrDefault(file.series(), List.of()), any -> new ArrayList<>())
+                        .add(file));
+        return sides.values().stream();
     }
 
     /** The periods of a cross table count as one header. A table without headers is known by its width. */

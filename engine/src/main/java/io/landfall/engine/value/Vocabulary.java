@@ -60,6 +60,10 @@ public final class Vocabulary {
         MONEY,
         LEVEL,
         COUNTED,
+        PLAN,
+        ACTUAL,
+        INCOME,
+        EXPENSE,
         TIME
     }
 

@@ -222,6 +222,28 @@ class FolderDraftTest {
         assertThat(contract.fileRules().keys()).singleElement().asString().contains("invoice_no");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "budget_, actual_, 2",
+        "Sales/, Purchases/, 2",
+        "Бюджет план-, Бюджет факт-, 2",
+        "Einnahmen-, Ausgaben-, 2",
+        "Sales expenses-, Workshop expenses-, 1",
+        "Sales North-, Lake-, 1",
+        "Plant-, Factory-, 1"
+    })
+    void keepsOppositeMeasuresApart(String one, String other, int kinds) throws IOException {
+        FolderDraft folder = draft(
+                sales(one + "2025-06.csv", 6, "N"),
+                sales(one + "2025-07.csv", 7, "N"),
+                sales(other + "2025-06.csv", 6, "L"),
+                sales(other + "2025-07.csv", 7, "L"));
+
+        assertThat(folder.proposals())
+                .hasSize(kinds)
+                .allMatch(each -> each.files().size() == 4 / kinds);
+    }
+
     @Test
     void takesNoCopiesForSendersAndNoItemsForKeys() throws IOException {
         assertThat(contract(

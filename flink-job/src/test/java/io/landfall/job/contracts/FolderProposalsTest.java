@@ -153,4 +153,18 @@ class FolderProposalsTest {
         assertThat(takers("count.csv")).containsExactly("shop-stock");
         assertThat(report("Shop/staff.csv")).isEqualTo("shop-staff");
     }
+
+    @Test
+    void givesPlanAndActualADatasetEachThoughTheirHeadersAreEqual() throws IOException {
+        put("Shop/plan 2026-01.csv", SOLD);
+        put("Shop/actual 2026-01.csv", SOLD.replace(",7", ",9"));
+        assertThat(report("Shop/plan 2026-01.csv")).isEqualTo("shop-plan");
+
+        accept("shop-plan");
+        put("Shop/actual 2026-02.csv", SOLD.replace("-01-", "-02-"));
+        assertThat(report("Shop/actual 2026-02.csv")).isEqualTo("shop-actual");
+        accept("shop-actual");
+        assertThat(takers("plan 2026-03.csv")).containsExactly("shop-plan");
+        assertThat(takers("actual 2026-03.csv")).containsExactly("shop-actual");
+    }
 }
