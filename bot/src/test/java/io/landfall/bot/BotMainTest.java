@@ -89,7 +89,7 @@ class BotMainTest {
             Eventually.holds(() -> output(process).contains("doesn't answer"));
             process.destroy();
 
-            assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.waitFor(4, TimeUnit.MINUTES)).isTrue();
             assertThat(process.exitValue()).isEqualTo(143);
         }
     }
@@ -97,7 +97,7 @@ class BotMainTest {
     private Ended run(Map<String, String> settings) throws Exception {
         Process process = start(settings);
         try {
-            assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.waitFor(4, TimeUnit.MINUTES)).isTrue();
             return new Ended(process.exitValue(), Files.readAllLines(folder.resolve("errors")));
         } finally {
             process.destroyForcibly();

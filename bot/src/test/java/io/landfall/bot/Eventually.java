@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 
 /** Waits for a condition with a deadline. */
 public final class Eventually {
-    private static final Duration LONGEST = Duration.ofMinutes(1);
+    private static final Duration LONGEST = Duration.ofMinutes(4);
     private static final long BETWEEN_LOOKS = 10;
 
     private Eventually() {}

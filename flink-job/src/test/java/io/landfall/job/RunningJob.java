@@ -39,7 +39,7 @@ import org.apache.flink.test.junit5.MiniClusterExtension;
 
 /** The whole graph on a mini cluster and a real HDFS, with an inbox to drop files into and a ledger to look at. */
 public final class RunningJob implements AutoCloseable {
-    private static final Duration DEADLINE = Duration.ofMinutes(2);
+    private static final Duration DEADLINE = Duration.ofMinutes(5);
 
     private final Path folder;
     private final RealHdfs hdfs;

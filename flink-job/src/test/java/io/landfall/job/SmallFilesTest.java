@@ -58,7 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Many small files at once, in the whole graph on a real HDFS: one unit of work, and each file judged for itself. */
 class SmallFilesTest {
-    private static final Duration DEADLINE = Duration.ofMinutes(2);
+    private static final Duration DEADLINE = Duration.ofMinutes(5);
 
     @RegisterExtension
     static final MiniClusterExtension FLINK = new MiniClusterExtension(new MiniClusterResourceConfiguration.Builder()

@@ -95,6 +95,7 @@ public final class Browser implements AutoCloseable {
                 .usingAnyFreePort()
                 .build();
         Browser browser = new Browser(new ChromeDriver(service, options), profile);
+        browser.driver.manage().timeouts().scriptTimeout(PATIENCE);
         browser.theme(dark ? "dark" : "light");
         return browser;
     }
