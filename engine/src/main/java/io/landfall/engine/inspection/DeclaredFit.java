@@ -20,6 +20,7 @@ import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.BatchPool;
 import io.landfall.engine.parsing.LocalRows;
+import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.engine.validation.RowScreen;
 import io.landfall.engine.validation.TypedBatch;
 import io.landfall.engine.validation.Validation;
@@ -27,6 +28,7 @@ import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -132,11 +134,27 @@ final class DeclaredFit {
             TypedBatch typed = validation.validate(batch);
             holds[0] = (isCharsetProven || batch.isAscii())
                     && screen.isPlain(batch, typed)
-                    && !path.contradicts(batch, typed)
+                    && !contradicts(path, batch, typed)
                     && !(isText && new ValidRows(typed).raiseDoubt());
             return holds[0] && (isText || batch.firstRow() < MAX_RECORDS);
         });
         return holds[0];
+    }
+
+    private static boolean contradicts(PathOrder path, SliceBatch batch, TypedBatch typed) {
+        int column = path.openColumn();
+        for (int n = 0; path.openColumn() >= 0 && batch.context().present()[column] && n < typed.selected(); n++) {
+            int row = typed.selectedRow(n);
+            if (!typed.column(column).isMissing(row)) {
+                long slice = batch.slices(column)[row];
+                String date = new String(
+                        batch.data(), SliceBatch.start(slice), SliceBatch.length(slice), StandardCharsets.ISO_8859_1);
+                if (path.contradicts(date)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static Optional<Table> text(DatasetContract contract, DeclaredContent content, Inspection declared) {

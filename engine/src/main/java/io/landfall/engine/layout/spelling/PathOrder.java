@@ -5,12 +5,9 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.engine.layout.row.CellKind;
-import io.landfall.engine.parsing.SliceBatch;
-import io.landfall.engine.validation.TypedBatch;
 import io.landfall.engine.value.TimeTypes;
 import io.landfall.engine.value.WrittenDate;
 import io.landfall.engine.value.WrittenTime;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -51,25 +48,13 @@ public final class PathOrder {
         return dates.hasDots() ? Optional.empty() : dates.orderWithin(ORDERS, named);
     }
 
-    /** Whether a date fits the path only in the other order. It mostly reads one row of a file. */
-    public boolean contradicts(SliceBatch batch, TypedBatch typed) {
-        for (int n = 0; !isSettled && batch.context().present()[column] && n < typed.selected(); n++) {
-            int row = typed.selectedRow(n);
-            if (!typed.column(column).isMissing(row)) {
-                long slice = batch.slices(column)[row];
-                if (contradicts(new String(
-                        batch.data(),
-                        SliceBatch.start(slice),
-                        SliceBatch.length(slice),
-                        StandardCharsets.ISO_8859_1))) {
-                    return true;
-                }
-            }
-        }
-        return false;
+    /** The index of the column whose dates are still needed, or -1. Mostly one date is enough. */
+    public int openColumn() {
+        return isSettled ? -1 : column;
     }
 
-    private boolean contradicts(String text) {
+    /** Whether the next date of that column fits the path only in the other order. */
+    public boolean contradicts(String text) {
         if (text.equals(previous) || text.regionMatches(0, previous, 0, DATE_LENGTH)) {
             return false;
         }
