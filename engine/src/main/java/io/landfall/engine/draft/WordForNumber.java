@@ -3,6 +3,7 @@ package io.landfall.engine.draft;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.draft.ColumnProfile.Sign;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.value.Vocabulary;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ final class WordForNumber {
                     && others == column.count(Sign.FIRST_WORD)
                     && 3 * others <= column.count(Sign.NUMBER)
                     && WORD.matcher(column.firstWord).matches()
+                    && !Vocabulary.starts(Vocabulary.Meaning.NUMERAL, column.firstWord)
                     && !ColumnTypes.isCode(column, column.count(Sign.VALUE))
                     && answers.computeIfAbsent(column.firstWord, word -> isMissing(column, questions))) {
                 column.takeFirstWordAsMissing();

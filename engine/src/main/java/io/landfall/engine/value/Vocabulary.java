@@ -60,6 +60,7 @@ public final class Vocabulary {
         MONEY,
         LEVEL,
         COUNTED,
+        NUMERAL,
         PLAN,
         ACTUAL,
         INCOME,

@@ -114,6 +114,7 @@ final class ColumnEvidence {
         return words.entrySet().stream()
                 .filter(word -> word.getValue() >= MIN_RECURRING)
                 .map(Map.Entry::getKey)
+                .filter(word -> !Vocabulary.starts(Vocabulary.Meaning.NUMERAL, word))
                 .findFirst();
     }
 
