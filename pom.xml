@@ -67,6 +67,7 @@
     <icu4j.version>78.3</icu4j.version>
     <javalin.version>7.3.0</javalin.version>
     <jte.version>3.2.5</jte.version>
+    <tabulator.version>6.3.1</tabulator.version>
     <uplot.version>1.6.30</uplot.version>
     <spark.version>4.2.0</spark.version>
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -132,6 +133,11 @@
         <groupId>gg.jte</groupId>
         <artifactId>jte-runtime</artifactId>
         <version>${jte.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>tabulator-tables</artifactId>
+        <version>${tabulator.version}</version>
       </dependency>
       <dependency>
         <groupId>org.webjars.npm</groupId>

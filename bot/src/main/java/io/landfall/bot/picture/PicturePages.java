@@ -59,11 +59,6 @@ public final class PicturePages implements WebFeature {
 
     @Override
     public void addTo(JavalinDefaultRoutingApi routes) {
-        routes.get(
-                "/assets/uplot/script.js", context -> ChartLibrary.send(context, "uPlot.esm.js", ContentType.TEXT_JS));
-        routes.get(
-                "/assets/uplot/style.css",
-                context -> ChartLibrary.send(context, "uPlot.min.css", ContentType.TEXT_CSS));
         routes.get("/pictures/{dataset}", context -> answer(context, this::picture));
         routes.get("/pictures/{dataset}/points", context -> answer(context, this::points));
         routes.get("/pictures/{dataset}/rejected", context -> answer(context, this::rejected));

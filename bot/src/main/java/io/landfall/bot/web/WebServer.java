@@ -53,6 +53,7 @@ public final class WebServer implements AutoCloseable {
                     }));
                     config.http.maxRequestSize = LONGEST_FORM;
                     config.routes.get("/assets/{name}", WebServer::asset);
+                    ScriptLibraries.addTo(config.routes);
                     features.forEach(feature -> feature.addTo(config.routes));
                     config.routes.error(HttpStatus.NOT_FOUND, Pages::notFound);
                     config.routes.exception(DatabaseException.class, WebServer::failed);
