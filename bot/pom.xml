@@ -18,6 +18,20 @@
       <artifactId>landfall-contract</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.landfall</groupId>
+      <artifactId>landfall-engine</artifactId>
+    </dependency>
+    <!-- Only the worker loads them. -->
+    <dependency>
+      <groupId>org.apache.hadoop</groupId>
+      <artifactId>hadoop-client-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.hadoop</groupId>
+      <artifactId>hadoop-client-runtime</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.cloudevents</groupId>
       <artifactId>cloudevents-kafka</artifactId>
     </dependency>
@@ -128,11 +142,6 @@
       <groupId>io.landfall</groupId>
       <artifactId>landfall-chat</artifactId>
       <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.landfall</groupId>
-      <artifactId>landfall-engine</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -37,6 +37,7 @@ import io.landfall.bot.worker.BackgroundWorker;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.command.Verb;
+import io.landfall.engine.worker.Worker;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,8 +58,8 @@ final class Bot implements AutoCloseable {
     private final List<BackgroundWorker> workers = new ArrayList<>();
 
     /** Builds all features; nothing runs yet. */
-    Bot(Database database, BotSettings settings, Clock clock) {
-        this.parts = new BotParts(database, settings, clock);
+    Bot(Database database, BotSettings settings, Worker worker, Clock clock) {
+        this.parts = new BotParts(database, settings, worker, clock);
         this.chat = new ChatFeatures(parts);
         this.pages = new WebFeatures(parts).all();
         this.takeEvents = new TakeEvents(database, parts.lastSeen, reactions(), clock);

@@ -24,6 +24,7 @@ import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.internal.upgrade.UpgradeNotes;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.Settings;
+import io.landfall.engine.worker.WorkerPool;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -75,9 +76,10 @@ public final class BotMain {
         DatabaseCopies copies = new DatabaseCopies(hdfs.hdfs(), clock);
         try (TelegramApi api = new TelegramApi(
                         settings.token(), settings.api(), new OutboxDocuments(settings.outbox()), hdfs);
+                WorkerPool worker = new WorkerPool(settings.hdfs().toString());
                 Database database = Database.open(
                         settings.database(), settings.databasePassword(), () -> firstContent(copies, shutdown))) {
-            Bot bot = new Bot(database, settings, clock);
+            Bot bot = new Bot(database, settings, worker, clock);
             BotMetrics metrics = new BotMetrics(database, bot.messages(), clock);
             WebServer pages = bot.pages(settings.webPort());
             LOG.info("bot: pages at {}", settings.webAddress().orElse(settings.here()));

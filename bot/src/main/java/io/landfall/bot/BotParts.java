@@ -41,6 +41,7 @@ import io.landfall.bot.web.PageChanges;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.engine.worker.Worker;
 import java.time.Clock;
 
 /** The stores, queues and routines that the chat, the pages and the workers share. There is one of each. */
@@ -76,6 +77,7 @@ final class BotParts {
     final PageChanges changes;
     final WebCommands webCommands;
     final WebHdfsFiles hdfs;
+    final Worker worker;
     final Histories histories;
     final FileNotifier fileNotifier;
     final FileCache fileCache;
@@ -91,10 +93,11 @@ final class BotParts {
     /** The name in Telegram; empty until the bot is connected. */
     volatile String userName = "";
 
-    BotParts(Database database, BotSettings settings, Clock clock) {
+    BotParts(Database database, BotSettings settings, Worker worker, Clock clock) {
         this.database = database;
         this.clock = clock;
         this.settings = settings;
+        this.worker = worker;
         this.messages = new OutgoingMessages(settings.language(), clock, toSend);
         this.chats = new Chats(settings.chats(), clock);
         this.datasets = new Datasets(database);

@@ -31,6 +31,7 @@ final class LoneBot implements AutoCloseable {
 
     final TestClock clock = new TestClock();
     final FakeMessenger messenger = new FakeMessenger();
+    final TestWorker worker = new TestWorker();
     final Database database;
     final Bot bot;
     final TestJob job;
@@ -92,7 +93,7 @@ final class LoneBot implements AutoCloseable {
                 Map.of("Flink", URI.create("http://127.0.0.1:2/")));
         database = TestDatabase.open(folder);
         TestEvents.keepDatasets(database);
-        bot = new Bot(database, settings, clock);
+        bot = new Bot(database, settings, worker, clock);
         job = new TestJob(hdfs, bot);
         send = bot.sendMessages(messenger);
     }

@@ -32,6 +32,7 @@ final class RunningBot implements AutoCloseable {
     /** The events that it published. */
     final List<StageEvent> published = new CopyOnWriteArrayList<>();
 
+    final TestWorker worker = new TestWorker();
     final Database database;
     private final Bot bot;
     private final NameNodeStub hdfs;
@@ -67,7 +68,7 @@ final class RunningBot implements AutoCloseable {
                 Map.of());
         database = TestDatabase.open(folder);
         TestEvents.keepDatasets(database);
-        bot = new Bot(database, settings, clock);
+        bot = new Bot(database, settings, worker, clock);
         job = new TestJob(hdfs, bot);
         api = new TelegramApi(
                 settings.token(),

@@ -11,6 +11,7 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.manifest.SqlInputs.OtherFile;
+import io.landfall.engine.process.ChildJvm;
 import io.landfall.engine.sql.SqlAnswer.Mistake;
 import io.landfall.engine.sql.SqlRequest.Others;
 import io.landfall.engine.storage.ComputedParts;
@@ -74,7 +75,7 @@ public final class ApplySql implements AutoCloseable {
             return withoutRows(folder, contract, others, true).mistakes().stream()
                     .findFirst();
         } finally {
-            SqlProcess.delete(folder);
+            ChildJvm.delete(folder);
         }
     }
 
@@ -157,7 +158,7 @@ public final class ApplySql implements AutoCloseable {
             Message why = Message.of("sql.unstorable").with("error", e);
             return file.result().failed(new Failure(STAGE, "sql", why));
         } finally {
-            SqlProcess.delete(folder);
+            ChildJvm.delete(folder);
         }
     }
 

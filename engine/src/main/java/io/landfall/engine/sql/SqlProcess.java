@@ -2,21 +2,15 @@ package io.landfall.engine.sql;
 
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.process.ChildJvm;
 import io.landfall.engine.sql.SqlAnswer.Mistake;
-import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +58,7 @@ final class SqlProcess implements AutoCloseable {
 
     private final long memory;
     private final Duration time;
-    private @Nullable Started next;
+    private @Nullable ChildJvm next;
 
     /**
      * Ends a process that goes beyond these limits.
@@ -75,19 +69,6 @@ final class SqlProcess implements AutoCloseable {
     SqlProcess(long memory, Duration time) {
         this.memory = memory;
         this.time = time;
-    }
-
-    /**
-     * A process that waits for a request or carries it out.
-     *
-     * @param home folder of its own, for its log and the engine's unpacked library
-     */
-    private record Started(Process process, Path home) implements AutoCloseable {
-        @Override
-        public void close() throws IOException {
-            process.destroyForcibly().onExit().join();
-            delete(home);
-        }
     }
 
     /**
@@ -124,89 +105,38 @@ final class SqlProcess implements AutoCloseable {
         }
     }
 
-    private synchronized Started take() throws IOException {
+    private synchronized ChildJvm take() throws IOException {
         prepare();
-        Started ready = Objects.requireNonNull(next);
+        ChildJvm ready = Objects.requireNonNull(next);
         next = null;
         return ready;
     }
 
     /** Lets a process carry out the request; returns how it ended. */
     private Message end(Path folder) throws IOException, InterruptedException {
-        try (Started started = take()) {
+        try (ChildJvm started = take()) {
             Process process = started.process();
-            try (OutputStream line =
-                    process.getOutputStream()) { // it ends when this is closed, and so with this process
-                line.write((folder + "\n").getBytes(StandardCharsets.UTF_8));
-                line.flush();
+            try {
+                started.send(folder.toString());
                 if (!process.waitFor(time.toMillis(), TimeUnit.MILLISECONDS)) {
                     return Message.of("sql.timeout").with("seconds", time.toSeconds());
                 }
             } catch (IOException e) {
                 process.waitFor(); // it was gone before it heard of the request
             }
-            List<String> said = Files.readString(started.home().resolve("log"), StandardCharsets.UTF_8)
-                    .lines()
-                    .limit(3)
-                    .toList();
             return Message.of("sql.crashed")
                     .with("exitCode", process.exitValue())
-                    .with("log", said);
+                    .with("log", started.log());
         }
     }
 
-    private Started start() throws IOException {
-        Path home = Files.createTempDirectory("landfall-sql-process-");
-        ProcessBuilder builder = new ProcessBuilder(
-                        "/bin/sh",
-                        "-c",
-                        // If memory runs out, this process is the one to end. The second limit is on the length of each
-                        // file, in blocks of 512 bytes.
-                        "echo 1000 >/proc/self/oom_score_adj; ulimit -v " + ((memory + REST) >> 10) + " && ulimit -f "
-                                + ((FILES * memory) >> 9) + " && exec \"$0\" \"$@\"",
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx192m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:CompressedClassSpaceSize=64m",
-                        "-XX:ReservedCodeCacheSize=32m",
-                        "-Dfile.encoding=UTF-8",
-                        "-Djava.io.tmpdir=" + home,
-                        "-cp",
-                        classPath(),
-                        SqlWork.class.getName())
-                .redirectErrorStream(true)
-                .redirectOutput(home.resolve("log").toFile());
-        builder.environment().clear(); // there may be secrets in it
-        builder.environment().putAll(Map.of("LC_ALL", "C.UTF-8", "MALLOC_ARENA_MAX", "2"));
-        return new Started(builder.start(), home);
-    }
-
-    /** The task's classes come from a jar that is not on the cluster's class path. */
-    private static String classPath() {
-        String cluster = System.getProperty("java.class.path");
-        try {
-            String own = Path.of(SqlWork.class
-                            .getProtectionDomain()
-                            .getCodeSource()
-                            .getLocation()
-                            .toURI())
-                    .toString();
-            return List.of(cluster.split(File.pathSeparator)).contains(own)
-                    ? cluster
-                    : own + File.pathSeparator + cluster;
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("the place of Landfall's own classes", e);
-        }
-    }
-
-    /** Deletes a folder and all that is in it. */
-    static void delete(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
-        }
+    private ChildJvm start() throws IOException {
+        return ChildJvm.start(
+                "sql",
+                SqlWork.class,
+                // The second limit is on the length of each file, in blocks of 512 bytes.
+                List.of("-v " + ((memory + REST) >> 10), "-f " + ((FILES * memory) >> 9)),
+                List.of("-Xmx192m", "-XX:TieredStopAtLevel=1", "-XX:CompressedClassSpaceSize=64m", "-XX:ReservedCodeCacheSize=32m"));
     }
 
     /** Ends the process that waits. */

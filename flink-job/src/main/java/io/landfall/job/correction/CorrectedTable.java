@@ -11,6 +11,7 @@ import io.landfall.contract.layout.CorrectionName;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.FormulaEscape;
+import io.landfall.engine.correction.RejectTable;
 import io.landfall.engine.inspection.LocalInspection;
 import io.landfall.engine.manifest.Corrections;
 import io.landfall.engine.manifest.LandedFile;

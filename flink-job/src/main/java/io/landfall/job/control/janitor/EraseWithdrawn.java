@@ -13,6 +13,7 @@ import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.Hdfs.Child;
 import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.history.Step;
+import io.landfall.engine.preview.WorkbookRequest;
 import io.landfall.engine.storage.EraseRows;
 import io.landfall.job.control.files.Withdrawal;
 import io.landfall.job.landing.LostFile;
@@ -132,6 +133,9 @@ final class EraseWithdrawn {
         new ComparisonLog(hdfs).erase(erased);
         hdfs.delete(Layout.rejects(file.dataset(), file.fileId()));
         hdfs.delete(Layout.rejectsWorkbook(file.dataset(), file.fileId()));
+        for (String language : WorkbookRequest.LANGUAGES) {
+            hdfs.delete(WorkbookRequest.path(file, language));
+        }
         hdfs.delete(Layout.sample(file));
         List<LedgerEntry> entries = hdfs.ledger().entries(unit).orElse(List.of()).stream()
                 .map(entry -> entry.file().key().equals(file.key()) ? entry.erased() : entry)

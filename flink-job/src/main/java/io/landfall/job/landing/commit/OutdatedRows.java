@@ -13,6 +13,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
+import io.landfall.engine.history.KnownFile;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.history.ReprocessFile.NotPossibleException;
 import io.landfall.job.landing.history.ReprocessFile.Terms;

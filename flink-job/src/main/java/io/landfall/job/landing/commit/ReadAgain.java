@@ -9,6 +9,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.Senders;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.history.KnownFile;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.history.ReprocessFile;

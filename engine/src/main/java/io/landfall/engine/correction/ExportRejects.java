@@ -1,12 +1,11 @@
-package io.landfall.job.correction;
+package io.landfall.engine.correction;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.CorrectionName;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.engine.correction.RejectedRecords;
+import io.landfall.engine.correction.RejectTable.Line;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
-import io.landfall.job.correction.RejectTable.Line;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;

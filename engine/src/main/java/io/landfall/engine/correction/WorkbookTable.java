@@ -1,6 +1,6 @@
-package io.landfall.job.correction;
+package io.landfall.engine.correction;
 
-import io.landfall.job.correction.RejectTable.Line;
+import io.landfall.engine.correction.RejectTable.Line;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
-package io.landfall.job.correction;
+package io.landfall.engine.correction;
 
 import io.landfall.contract.text.FormulaEscape;
-import io.landfall.job.correction.RejectTable.Line;
+import io.landfall.engine.correction.RejectTable.Line;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,10 +1,9 @@
-package io.landfall.job.correction;
+package io.landfall.engine.correction;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.text.FormulaEscape;
-import io.landfall.engine.correction.Reject;
 import io.landfall.engine.validation.RejectedRow;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,10 +18,10 @@ import java.util.stream.Stream;
  * The table of rejected rows that people correct: first whose row it is and what is wrong with it, then the row as it came.
  * No contract can have columns with these names.
  */
-final class RejectTable {
-    static final String FILE = "_file";
-    static final String GENERATION = "_generation";
-    static final String ROW = "_row";
+public final class RejectTable {
+    public static final String FILE = "_file";
+    public static final String GENERATION = "_generation";
+    public static final String ROW = "_row";
     static final String LINE = "_line";
     private static final String THIS_FOLDER = "./";
     private static final List<String> ABOUT = List.of(FILE, GENERATION, ROW, "_column", "_value", "_reason");
@@ -44,7 +43,7 @@ final class RejectTable {
     }
 
     /** The name that a cell of {@link #FILE} means. */
-    static String unescapeFileName(String cell) {
+    public static String unescapeFileName(String cell) {
         return cell.startsWith(THIS_FOLDER) ? cell.substring(THIS_FOLDER.length()) : cell;
     }
 
@@ -67,7 +66,7 @@ final class RejectTable {
     }
 
     /** The header of a column in its files, if that can't be taken for another column of this table. */
-    static Optional<String> ownHeader(DatasetContract contract, Column column) {
+    public static Optional<String> ownHeader(DatasetContract contract, Column column) {
         return Optional.of(column.source().strip())
                 .filter(header -> !header.isEmpty()
                         && !header.startsWith("_")

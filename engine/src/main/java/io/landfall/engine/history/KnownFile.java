@@ -1,4 +1,4 @@
-package io.landfall.job.landing.commit;
+package io.landfall.engine.history;
 
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
@@ -21,7 +21,7 @@ public record KnownFile(Place place, FileStatus status, List<Version> versions, 
         versions = List.copyOf(versions);
     }
 
-    static KnownFile of(DatasetState state, Place place) {
+    public static KnownFile of(DatasetState state, Place place) {
         return new KnownFile(
                 place,
                 state.status(place),

@@ -1,0 +1,55 @@
+package io.landfall.engine.preview;
+
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.RejectOverview.Filter;
+import io.landfall.contract.ledger.RejectedRows;
+import io.landfall.engine.correction.RejectListing;
+import io.landfall.engine.correction.RejectedRecords;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.PinnedContracts;
+import io.landfall.engine.worker.NoAnswerException;
+import io.landfall.engine.worker.WorkerRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** A page of the rejected rows of a file: those that a filter selects, without the first ones. */
+public record RejectsRequest(String dataset, String fileId, Optional<Long> generation, Filter filter, long skip) implements WorkerRequest<RejectedRows> {
+    /** The whole file is read, which may have many gigabytes. */
+    static final Duration TIME_LIMIT = Duration.ofMinutes(10);
+
+    /** Takes the arguments of the command {@code rejects}. */
+    public static RejectsRequest of(Map<String, String> arguments) {
+        return new RejectsRequest(
+                Argument.DATASET.in(arguments).orElseThrow(),
+                Argument.FILE_ID.in(arguments).orElseThrow(),
+                Argument.GENERATION.in(arguments),
+                Filter.of(arguments),
+                Argument.SKIP.in(arguments).orElse(0L));
+    }
+
+    @Override
+    public Class<RejectedRows> answerType() {
+        return RejectedRows.class;
+    }
+
+    @Override
+    public Duration timeLimit() {
+        return TIME_LIMIT;
+    }
+
+    @Override
+    public RejectedRows carryOut(Hdfs hdfs) throws IOException, NoAnswerException {
+        StoredFiles files = new StoredFiles(hdfs);
+        DatasetContract inForce = files.contract(dataset);
+        return read(hdfs, files.correctable(dataset, fileId, generation).orElseThrow(StoredFiles::notSealed), inForce);
+    }
+
+    /** The same for an entry that is already found. */
+    public RejectedRows read(Hdfs hdfs, LedgerEntry entry, DatasetContract inForce) throws IOException {
+        return new RejectListing(RejectedRecords.of(hdfs, new PinnedContracts(hdfs), entry), filter, skip).read(entry.file(), inForce);
+    }
+}

@@ -1,0 +1,98 @@
+package io.landfall.engine.process;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A JVM with the classes of this one, but without its environment, which may hold secrets. If the machine runs out of memory, it is
+ * the first to be killed. Its main class must end when its standard input does, so that it never outlives its parent.
+ *
+ * @param home folder of its own, for its log and temporary files
+ */
+public record ChildJvm(Process process, Path home) implements AutoCloseable {
+    private static final String LOG = "log";
+
+    /**
+     * Starts one.
+     *
+     * @param name part of the name of its folder
+     * @param ulimits arguments of one call of {@code ulimit} each
+     */
+    public static ChildJvm start(String name, Class<?> main, List<String> ulimits, List<String> options) throws IOException {
+        Path home = Files.createTempDirectory("landfall-" + name + "-process-");
+        List<String> command = new ArrayList<>(List.of(
+                "/bin/sh",
+                "-c",
+                "echo 1000 >/proc/self/oom_score_adj; "
+                        + ulimits.stream().map(limit -> "ulimit " + limit + " && ").collect(Collectors.joining())
+                        + "exec \"$0\" \"$@\"",
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-Dfile.encoding=UTF-8",
+                "-Djava.io.tmpdir=" + home));
+        command.addAll(options);
+        command.addAll(List.of("-cp", classPath(), main.getName()));
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(home.resolve(LOG).toFile());
+        builder.environment().clear();
+        builder.environment().putAll(Map.of("LC_ALL", "C.UTF-8", "MALLOC_ARENA_MAX", "2"));
+        return new ChildJvm(builder.start(), home);
+    }
+
+    /** Writes a line to its standard input. */
+    public void send(String line) throws IOException {
+        process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+        process.getOutputStream().flush();
+    }
+
+    /** The first lines of its output. */
+    public List<String> log() throws IOException {
+        return Files.readString(home.resolve(LOG), StandardCharsets.UTF_8).lines().limit(3).toList();
+    }
+
+    /** The task's classes come from a jar that is not on the cluster's class path. */
+    private static String classPath() {
+        String cluster = System.getProperty("java.class.path");
+        try {
+            String own = Path.of(ChildJvm.class
+                            .getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toURI())
+                    .toString();
+            return List.of(cluster.split(File.pathSeparator)).contains(own)
+                    ? cluster
+                    : own + File.pathSeparator + cluster;
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException("the place of Landfall's own classes", e);
+        }
+    }
+
+    /** Deletes a folder and all that is in it. */
+    public static void delete(Path folder) throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(each);
+            }
+        }
+    }
+
+    /** Kills it, and deletes its folder. */
+    @Override
+    public void close() throws IOException {
+        process.toHandle().destroyForcibly();
+        process.onExit().join();
+        delete(home);
+    }
+}

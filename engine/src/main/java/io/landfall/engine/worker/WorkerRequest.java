@@ -1,0 +1,27 @@
+package io.landfall.engine.worker;
+
+import io.landfall.engine.hdfs.Hdfs;
+import java.io.IOException;
+import java.time.Duration;
+
+/**
+ * Work for the {@link Worker}. A request is a public record; it and its answer travel as JSON. It may be killed at any time, so it
+ * changes nothing that counts. A new kind needs no registration.
+ *
+ * @param <A> the answer
+ */
+public interface WorkerRequest<A> {
+    Class<A> answerType();
+
+    /**
+     * Does the work in the calling process.
+     *
+     * @throws NoAnswerException if the request is refused
+     */
+    A carryOut(Hdfs hdfs) throws IOException, NoAnswerException;
+
+    /** The worker is killed after this time. */
+    default Duration timeLimit() {
+        return Duration.ofMinutes(2);
+    }
+}
