@@ -43,6 +43,8 @@ public final class RuleWords {
             rules.add(texts.get("editor.series.from-date"));
         } else if (contract.reading().fromGroup().containsKey(column.name())) {
             rules.add(texts.get("must.group"));
+        } else if (contract.reading().fromTitle().containsKey(column.name())) {
+            rules.add(texts.get("overview.from-title"));
         } else if (column.fromName().isPresent()) {
             rules.add(texts.get(contract.reading().fromSheet().contains(column.name()) ? "must.sheet" : "must.name"));
         }

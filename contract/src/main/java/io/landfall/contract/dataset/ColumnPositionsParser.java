@@ -1,6 +1,7 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import io.landfall.contract.internal.title.TitleCell;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +54,9 @@ final class ColumnPositionsParser {
         for (int i = 0; i < positions.size(); i++) {
             if (dateColumn.isPresent()
                     && dateColumn.equals(document.text(columns.appendIndex(i).appendProperty("name")))) {
+                continue;
+            }
+            if (!document.at(properties.get(i).value(TitleCell.PROPERTY)).isMissingNode()) {
                 continue;
             }
             if (none) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.re2j.Pattern;
 import io.landfall.contract.dataset.Column.Presence;
+import io.landfall.contract.internal.title.TitleCell;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,7 @@ final class ColumnsParser {
             FROM_NAME,
             ReadingRulesParser.FROM_SHEET,
             ReadingRules.FROM_GROUP,
+            TitleCell.PROPERTY,
             SendersParser.FROM_SENDER,
             ColumnPositionsParser.POSITION,
             CompanionLimitsParser.MINIMUM_FROM,
@@ -115,10 +117,19 @@ final class ColumnsParser {
         Optional<String> maximumFrom = limits.from(properties, CompanionLimitsParser.MAXIMUM_FROM, type);
         Optional<String> fromName =
                 dateColumn.equals(Optional.of(name)) ? fromFileDate(place, index, properties) : fromName(properties);
+        if (!document.at(properties.value(TitleCell.PROPERTY)).isMissingNode()) {
+            if (fromName.isPresent() && !dateColumn.equals(Optional.of(name))) {
+                problems.value(
+                        properties.value(TitleCell.PROPERTY),
+                        "contradicts the value from a name; leave one of them out");
+            }
+            fromName = Optional.of("(.*)");
+        }
         if (name.isEmpty()) {
             return Optional.empty();
         }
         checkIsOne(place, index, name, source, fromName.isPresent());
+        Optional<String> expression = fromName;
         return type.map(known -> new Column(
                 name,
                 source,
@@ -134,7 +145,7 @@ final class ColumnsParser {
                 positions.of(index),
                 minimumFrom,
                 maximumFrom,
-                fromName));
+                expression));
     }
 
     private void checkIsOne(JsonPointer place, int index, String name, String source, boolean isInName) {

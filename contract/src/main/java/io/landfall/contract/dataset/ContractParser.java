@@ -92,7 +92,7 @@ final class ContractParser {
                             + " same topic, without SQL");
         }
         Senders senders = SendersParser.read(
-                document, problems, properties.value(SendersParser.SENDERS), columns, reading.fromSender());
+                document, problems, properties.value(SendersParser.SENDERS), columns, reading);
         OverviewColumns overview = new OverviewParser(
                         document, problems, properties.value(OverviewColumns.PROPERTY), columns)
                 .read(arrival.publish().month().or(() -> series.defaultTime(columns)), report, series.isSnapshots());

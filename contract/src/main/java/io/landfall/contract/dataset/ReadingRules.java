@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.internal.title.TitleCell;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param replacements other texts for cells, of which the first that fits is used ({@code landfall.replace})
  * @param titleUnit the unit that the lines above the header name ({@code landfall.titleUnit})
  * @param fromGroup the level of groups, from 1, whose names a column holds, by its name ({@code landfall.fromGroup})
+ * @param fromTitle where the value of a column stands above the header, by its name ({@code landfall.fromTitle})
  */
 public record ReadingRules(
         Mode mode,
@@ -31,7 +33,8 @@ public record ReadingRules(
         List<String> inboxNames,
         List<Replacement> replacements,
         Optional<String> titleUnit,
-        Map<String, Integer> fromGroup) {
+        Map<String, Integer> fromGroup,
+        Map<String, TitleCell> fromTitle) {
     /** The property of {@link #titleUnit()}. */
     public static final String TITLE_UNIT = "landfall.titleUnit";
 
@@ -61,6 +64,7 @@ public record ReadingRules(
         percents = Map.copyOf(percents);
         fromSheet = List.copyOf(fromSheet);
         fromGroup = Map.copyOf(fromGroup);
+        fromTitle = Map.copyOf(fromTitle);
         replacements = List.copyOf(replacements);
     }
 
@@ -88,6 +92,7 @@ public record ReadingRules(
                 inboxNames,
                 replacements,
                 Optional.empty(),
+                Map.of(),
                 Map.of());
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.dataset.ReadingRules.Percent;
+import io.landfall.contract.internal.title.TitleCell;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +37,7 @@ final class ReadingRulesParser {
     private final List<Replacement> replacements = new ArrayList<>();
     private final Map<String, String> owners = new HashMap<>();
     private final Map<String, Integer> fromGroup = new HashMap<>();
+    private final Map<String, TitleCell> fromTitle = new HashMap<>();
     private final List<String> fromSheet = new ArrayList<>();
     private final Map<String, JsonPointer> fromSender = new HashMap<>();
     private Optional<ReadingRules.Unpivot> unpivot = Optional.empty();
@@ -73,6 +75,7 @@ final class ReadingRulesParser {
                 problems.value(level, "is for a column of the type string without a position, in files with a header");
             }
         }
+        addTitle(column, properties.value(TitleCell.PROPERTY));
         List<String> names = texts(properties.value(ALIASES));
         for (String name : names) {
             String owner = owners.putIfAbsent(name, column.name());
@@ -92,6 +95,16 @@ final class ReadingRulesParser {
         addReplacements(column, properties.value(REPLACE));
         if (document.text(properties.value(PERCENT)).isPresent()) {
             percents.put(column.name(), document.choice(properties.value(PERCENT), Percent.POINTS));
+        }
+    }
+
+    private void addTitle(Column column, JsonPointer place) {
+        if (document.at(place).isMissingNode()) {
+            return;
+        }
+        fromTitle.put(column.name(), TitleCell.of(document.at(place)));
+        if (mode != Mode.ASK || column.position() > 0) {
+            problems.value(place, "is for a column without a position, and needs " + READING + ": ask");
         }
     }
 
@@ -149,7 +162,8 @@ final class ReadingRulesParser {
                 inboxNames,
                 replacements,
                 titleUnit,
-                fromGroup);
+                fromGroup,
+                fromTitle);
     }
 
     private List<String> texts(JsonPointer place) {

@@ -31,18 +31,21 @@ final class SendersParser {
         this.columns = columns;
     }
 
-    /**
-     * Parses the list at a place.
-     *
-     * @param fromSender where columns declare that they hold the sender, by their names
-     */
+    /** Parses the list at a place. */
     static Senders read(
             ContractDocument document,
             ContractProblems problems,
             JsonPointer list,
             List<Column> columns,
-            Map<String, JsonPointer> fromSender) {
-        SendersParser parser = new SendersParser(document, problems, columns);
+            ReadingRulesParser reading) {
+        Map<String, JsonPointer> fromSender = reading.fromSender();
+        Set<String> inTitle = reading.rules().fromTitle().keySet();
+        SendersParser parser = new SendersParser(
+                document,
+                problems,
+                columns.stream()
+                        .filter(each -> each.fromName().isEmpty() || inTitle.contains(each.name()))
+                        .toList());
         List<Sender> all = new ArrayList<>();
         for (int i = 0; i < document.at(list).size(); i++) {
             if (document.text(list.appendIndex(i).appendProperty("name")).isPresent()) {
@@ -111,10 +114,7 @@ final class SendersParser {
                     "needs column with either startsWith or equalTo, such as {name: North, column: invoice, startsWith: N-}");
             return Optional.empty();
         }
-        List<String> names = columns.stream()
-                .filter(each -> each.fromName().isEmpty())
-                .map(Column::name)
-                .toList();
+        List<String> names = columns.stream().map(Column::name).toList();
         if (!names.contains(column.get())) {
             problems.value(
                     place.appendProperty("column"),

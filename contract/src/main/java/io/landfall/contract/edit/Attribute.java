@@ -19,6 +19,8 @@ public enum Attribute {
     ALIASES,
     REPLACEMENTS,
     FROM_SENDER,
+    /** Where the value stands above the header. */
+    FROM_TITLE,
     /** This and all that follow belong to the dataset. */
     KEY,
     SAME_KEY,

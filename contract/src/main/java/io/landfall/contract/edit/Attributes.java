@@ -8,6 +8,7 @@ import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.schedule.DeliveryRules;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -60,6 +61,7 @@ public final class Attributes {
             case ALLOWED -> column.orElseThrow().allowed();
             case ALIASES -> editor.property(owner, ContractEditor.ALIASES);
             case FROM_SENDER -> editor.property(owner, ColumnEdits.FROM_SENDER).asBoolean();
+            case FROM_TITLE -> editor.property(owner, TitleCell.PROPERTY);
             case REPLACEMENTS -> editor.property(owner, ColumnEdits.REPLACE);
             case KEY ->
                 editor.columns()

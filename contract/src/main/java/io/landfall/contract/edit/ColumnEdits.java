@@ -2,6 +2,7 @@ package io.landfall.contract.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -75,6 +76,13 @@ final class ColumnEdits {
                 throw new InvalidEditException(
                         Message.of("edit.header-taken").with("header", header).with("column", title(other)));
             }
+        }
+    }
+
+    void fromTitle(Edit edit) {
+        editor.setProperty(editor.column(edit.column()), TitleCell.PROPERTY, edit.isUnset() ? "" : edit.to());
+        if (!edit.isUnset()) {
+            editor.setProperty(editor.root(), "landfall.reading", "ask");
         }
     }
 
@@ -201,7 +209,8 @@ final class ColumnEdits {
             if (column.path("primaryKey").asBoolean()) {
                 throw inKey(column);
             }
-            if (!editor.property(column, FROM_SENDER).asBoolean()) {
+            if (!editor.property(column, FROM_SENDER).asBoolean()
+                    && editor.property(column, TitleCell.PROPERTY).isMissingNode()) {
                 headers(column).forEach(header -> editor.addItem(editor.root(), DatasetEdits.IGNORED, header));
             }
         }

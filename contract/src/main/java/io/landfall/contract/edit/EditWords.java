@@ -2,6 +2,7 @@ package io.landfall.contract.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.internal.series.SeriesWords;
+import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import java.util.List;
@@ -49,6 +50,7 @@ public final class EditWords {
             case ALLOWED -> Message.of("edit.label.allowed");
             case ALIASES -> Message.of("edit.label.aliases");
             case FROM_SENDER -> Message.of("edit.label.from-sender");
+            case FROM_TITLE -> Message.of("title.label");
             case REPLACEMENTS -> Message.of("edit.label.replacements");
             case KEY -> Message.of("edit.label.key");
             case SAME_KEY -> Message.of("edit.label.same-key");
@@ -78,6 +80,7 @@ public final class EditWords {
             case MINIMUM, MAXIMUM -> Message.of("edit.limit").with("limit", edit.text());
             case REPLACEMENTS ->
                 Phrases.first(value.valueStream().map(EditWords::replacement).toList(), MAX_NAMED);
+            case FROM_TITLE -> Message.text(TitleCell.of(value).shown());
             case REQUIRED, FROM_SENDER -> Message.of("edit.yes");
             case TYPE, SAME_KEY, UNUSUAL, REPORT_LANGUAGE -> choice(edit.text());
             case KEY, DELIVERY, MONTH, SUMS, CATEGORY ->

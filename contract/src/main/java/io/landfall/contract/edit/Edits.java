@@ -42,6 +42,7 @@ public final class Edits {
                 case ALIASES -> columns.aliases(edit);
                 case FROM_SENDER ->
                     editor.setProperty(editor.column(edit.column()), ColumnEdits.FROM_SENDER, edit.isOn() ? true : "");
+                case FROM_TITLE -> columns.fromTitle(edit);
                 case REPLACEMENTS -> editor.setProperty(editor.column(edit.column()), ColumnEdits.REPLACE, edit.to());
                 case KEY -> columns.key(edit.texts());
                 case SAME_KEY -> dataset.publish("sameKey", edit.text());

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param total the last total row
  * @param sampled whether only head and tail were examined, so that processing must check the rest
  * @param charset empty if it is that of the file's first table
+ * @param titles the values from above the header, by the names of their columns; dates in ISO 8601
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Table(
@@ -24,10 +25,25 @@ public record Table(
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Spelling> spellings,
         Optional<Total> total,
         boolean sampled,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) String charset) {
-    /** Copies the map. */
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String charset,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> titles) {
+    /** Copies the maps. */
     public Table {
         spellings = Map.copyOf(spellings);
+        titles = Map.copyOf(titles);
+    }
+
+    /** A table without values from its title. */
+    public Table(
+            int entry,
+            Syntax syntax,
+            Lines lines,
+            Fields fields,
+            Map<String, Spelling> spellings,
+            Optional<Total> total,
+            boolean sampled,
+            String charset) {
+        this(entry, syntax, lines, fields, spellings, total, sampled, charset, Map.of());
     }
 
     /** A table in the charset of its file. */
@@ -44,16 +60,21 @@ public record Table(
 
     /** The same table in a charset of its own. */
     public Table in(String own) {
-        return new Table(entry, syntax, lines, fields, spellings, total, sampled, own);
+        return new Table(entry, syntax, lines, fields, spellings, total, sampled, own, titles);
     }
 
     /** The same table with other fields. */
     public Table withFields(Fields others) {
-        return new Table(entry, syntax, lines, others, spellings, total, sampled, charset);
+        return new Table(entry, syntax, lines, others, spellings, total, sampled, charset, titles);
     }
 
     /** The same table after its total was checked. */
     public Table withTotal(Total checked) {
-        return new Table(entry, syntax, lines, fields, spellings, Optional.of(checked), sampled, charset);
+        return new Table(entry, syntax, lines, fields, spellings, Optional.of(checked), sampled, charset, titles);
+    }
+
+    /** The same table with values from its title. */
+    public Table withTitles(Map<String, String> values) {
+        return new Table(entry, syntax, lines, fields, spellings, total, sampled, charset, values);
     }
 }

@@ -89,6 +89,7 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
                         .map(SeriesRules::date),
                 reading.fromSheet().contains(column.name()),
                 reading.fromGroup().getOrDefault(column.name(), 0),
+                Optional.ofNullable(reading.fromTitle().get(column.name())),
                 contract.senders().columns().contains(column.name()),
                 reading.unpivot().map(ReadingRules.Unpivot::period).equals(name),
                 reading.unpivot().map(ReadingRules.Unpivot::value).equals(name));

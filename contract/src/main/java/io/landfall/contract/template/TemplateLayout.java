@@ -21,11 +21,12 @@ public final class TemplateLayout {
 
     private TemplateLayout() {}
 
-    /** Whether a contract can read a template. It can't if it is strict, has a cross table, or needs a certain name of the sheet. */
+    /** Whether a contract can read a template. It can't if it is strict, has a cross table, or needs a title or a certain name of the sheet. */
     public static boolean isReadBy(DatasetContract contract) {
         ReadingRules reading = contract.reading();
         return reading.mode() != ReadingRules.Mode.STRICT
                 && reading.unpivot().isEmpty()
+                && reading.fromTitle().isEmpty()
                 && contract.columns().stream()
                         .filter(column -> reading.fromSheet().contains(column.name()))
                         .allMatch(column -> column.type() instanceof ColumnType.Text
@@ -76,7 +77,8 @@ public final class TemplateLayout {
                         reading.inboxNames(),
                         reading.replacements(),
                         reading.titleUnit(),
-                        reading.fromGroup()),
+                        reading.fromGroup(),
+                        reading.fromTitle()),
                 contract.senders(),
                 contract.overview());
     }

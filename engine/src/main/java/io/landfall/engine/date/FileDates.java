@@ -92,8 +92,12 @@ public final class FileDates {
             return found;
         }
         Decisions decisions = new Decisions(answers, Decisions.Asker.WAIT);
-        List<LocalDateTime> dates = dates(
-                texts(source, contract.senders().withinFolder(path), found.layout(), found.parameters()), decisions);
+        List<LocalDateTime> dates = TitleDates.pinned(contract, found.layout());
+        if (dates.isEmpty()) {
+            dates = dates(
+                    texts(source, contract.senders().withinFolder(path), found.layout(), found.parameters()),
+                    decisions);
+        }
         Map<String, String> parameters = new HashMap<>(found.parameters());
         parameters.put(parameter(source), Collections.max(dates).toString());
         if (Set.copyOf(dates).size() > 1) {
@@ -141,10 +145,14 @@ public final class FileDates {
                 : Optional.ofNullable(file.parameters().get(parameter(source) + "." + (table + 1)))
                         .or(() -> Optional.ofNullable(file.parameters().get(parameter(source))))
                         .map(LocalDateTime::parse);
+        return date.map(time -> written(column, time, zone)).orElse("");
+    }
+
+    static String written(Column column, LocalDateTime time, ZoneId zone) {
         TimeFormat format = column.type() instanceof ColumnType.Date day
                 ? TimeFormat.of(day)
                 : TimeFormat.of((ColumnType.Timestamp) column.type());
-        return date.map(time -> format.format(time.atZone(zone))).orElse("");
+        return format.format(time.atZone(zone));
     }
 
     /**

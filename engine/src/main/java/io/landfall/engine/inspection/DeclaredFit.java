@@ -72,6 +72,7 @@ final class DeclaredFit {
             throws IOException {
         Optional<Table> table =
                 declared.entries().size() > 1 || !contract.reading().open().isEmpty()
+                        || !contract.reading().fromTitle().isEmpty()
                         ? Optional.empty()
                         : contract.format() == FileFormat.CSV
                                 ? text(contract, content, declared)

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.sender.Senders;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.title.TitleColumns;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.parsing.BatchPool;
 import io.landfall.engine.parsing.LocalRows;
@@ -17,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Recognises the sender of a file by its first valid rows. */
+/** Recognises the sender of a file by its title or its first valid rows. */
 public final class SenderInRows {
 
     private SenderInRows() {}
@@ -40,6 +41,9 @@ public final class SenderInRows {
             throws IOException {
         if (!contract.senders().haveMarks()) {
             return Optional.empty();
+        }
+        if (TitleColumns.ofSender(contract).isPresent()) {
+            return found.layout().flatMap(layout -> TitleColumns.sender(contract, layout));
         }
         DatasetContract alone = Previews.ofContentAlone(contract);
         SampleRows sample = new SampleRows(alone).keeping(Senders.MAX_ROWS);

@@ -29,6 +29,7 @@ import io.landfall.engine.layout.secondlook.Doubts;
 import io.landfall.engine.layout.secondlook.SecondLook;
 import io.landfall.engine.layout.secondlook.TitleUnit;
 import io.landfall.engine.layout.spelling.Spellings;
+import io.landfall.engine.layout.title.TitleColumns;
 import io.landfall.engine.value.TotalLabel;
 import io.landfall.format.csv.TextSource;
 import io.landfall.format.record.Grid;
@@ -217,7 +218,7 @@ public final class TableFinder {
                         delimiter == ',' || (delimiter != ';' && contract.csv().decimalSeparator() == '.')),
                 sorted.total(),
                 sampled);
-        return CrossTable.pinned(contract, frame, table);
+        return CrossTable.pinned(contract, frame, table).withTitles(TitleColumns.values(frame.titles(), terms));
     }
 
     private static Grid withoutLast(Grid body, Row[] last) {
@@ -273,6 +274,7 @@ public final class TableFinder {
         List<Integer> unknown =
                 new ColumnMatch(contract, names, frame, columnOfField, decisions, List.of()).settle(hasSchema);
         new NewFields(contract, found, unknown).report(decisions, false);
+        TitleColumns.values(List.of(), terms);
         Map<String, String> sources = new HashMap<>();
         for (int field = 0; field < columnOfField.length; field++) {
             if (columnOfField[field] >= 0

@@ -3,6 +3,7 @@ package io.landfall.engine.parsing;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.engine.date.FileDates;
+import io.landfall.engine.date.TitleDates;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Gives the columns whose value stands in the name of the file, sheet or sender, or is the date of the file, that value in every row. */
+/** Gives the columns whose value stands in the title or in the name of the file, sheet or sender, or is the date of the file, that value in every row. */
 final class NameColumns implements BatchReader {
     private final BatchReader reader;
     private final Map<Integer, byte[]> values;
@@ -39,6 +40,12 @@ final class NameColumns implements BatchReader {
     }
 
     private static String nameFor(Column column, RangeContext context) {
+        if (context.contract().reading().fromTitle().containsKey(column.name())) {
+            return context.table()
+                    .map(table -> table.titles().get(column.name()))
+                    .map(value -> TitleDates.cell(context.contract(), column, value))
+                    .orElse("");
+        }
         if (context.contract().series().flatMap(SeriesRules::dateColumn).equals(Optional.of(column.name()))) {
             return FileDates.cell(
                     context.contract(), column, context.file(), context.range().entry());

@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.summary.Summaries;
+import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import java.io.IOException;
@@ -38,6 +39,9 @@ public final class NewProperties {
         contract.reading().titleUnit().ifPresent(unit -> found.add(ReadingRules.TITLE_UNIT));
         if (!contract.reading().fromGroup().isEmpty()) {
             found.add(ReadingRules.FROM_GROUP);
+        }
+        if (!contract.reading().fromTitle().isEmpty()) {
+            found.add(TitleCell.PROPERTY);
         }
         return found;
     }

@@ -36,6 +36,7 @@ public final class KnownContent {
                         .filter(column -> !series.dateColumn().equals(Optional.of(column.name()))))
                 .filter(column -> !contract.reading().fromSheet().contains(column.name())
                         && !contract.reading().fromGroup().containsKey(column.name())
+                        && !contract.reading().fromTitle().containsKey(column.name())
                         && !contract.senders().columns().contains(column.name()))
                 .filter(column -> column.fromName().isPresent())
                 .toList();

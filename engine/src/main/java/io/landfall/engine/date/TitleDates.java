@@ -1,0 +1,66 @@
+package io.landfall.engine.date;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.series.SeriesRules.DateSource;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.reading.TableLayout;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.format.source.UnreadableFileException;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The dates in single cells of a title. A period stands for its last day. */
+public final class TitleDates {
+    private TitleDates() {}
+
+    public static boolean areTakenBy(Column column) {
+        return column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp;
+    }
+
+    public static boolean areIn(String text) {
+        return new DatedText(DateSource.TITLE, text).hasDate();
+    }
+
+    /**
+     * The date in a text.
+     *
+     * @throws UnreadableFileException if it has none, or with a question if it is ambiguous
+     */
+    public static LocalDateTime of(String text, Decisions decisions) throws UnreadableFileException {
+        return new DatedText(DateSource.TITLE, text).date(decisions);
+    }
+
+    /** The text up to its first date; all of it if it has none. */
+    public static String before(String text) {
+        return DateSpellings.in(text.toLowerCase(Locale.ROOT)).stream()
+                .findFirst()
+                .map(date -> text.substring(0, Math.min(text.length(), date.start())))
+                .orElse(text);
+    }
+
+    /** A pinned value as its column declares it. */
+    public static String cell(DatasetContract contract, Column column, String pinned) {
+        return areTakenBy(column) && pinned.matches("\\d{4}-\\d\\d-\\d\\dT[\\d:]+")
+                ? FileDates.written(
+                        column,
+                        LocalDateTime.parse(pinned),
+                        TotalRules.of(contract).zoneOf(column.name()))
+                : pinned;
+    }
+
+    /** For each table its date, if the date of the file stands in a certain cell. */
+    static List<LocalDateTime> pinned(DatasetContract contract, Optional<TableLayout> layout) {
+        return contract.series().filter(series -> series.date() == DateSource.TITLE).flatMap(SeriesRules::dateColumn).stream()
+                .flatMap(column -> layout.stream()
+                        .flatMap(found -> found.tables().stream())
+                        .flatMap(table -> Stream.ofNullable(table.titles().get(column))))
+                .map(LocalDateTime::parse)
+                .toList();
+    }
+}

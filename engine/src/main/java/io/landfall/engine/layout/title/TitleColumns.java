@@ -1,0 +1,109 @@
+package io.landfall.engine.layout.title;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.title.TitleCell;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.TableLayout;
+import io.landfall.contract.sender.Sender;
+import io.landfall.engine.date.TitleDates;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.decision.Terms;
+import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.format.record.Row;
+import io.landfall.format.source.UnreadableFileException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The values of the columns with {@code landfall.fromTitle}. */
+public final class TitleColumns {
+    /** Reason for a file whose title lacks a value. */
+    public static final String REASON = "no-title";
+
+    private TitleColumns() {}
+
+    /**
+     * The values to pin for one table.
+     *
+     * @throws UnreadableFileException if a value is ambiguous, or if the date, the sender or a required one is missing
+     */
+    public static Map<String, String> values(List<Row> titles, Terms terms) throws UnreadableFileException {
+        DatasetContract contract = terms.contract();
+        if (contract.reading().fromTitle().isEmpty()) {
+            return Map.of();
+        }
+        Title title = new Title(titles);
+        Map<String, String> values = new HashMap<>();
+        for (Column column : contract.columns()) {
+            TitleCell place = contract.reading().fromTitle().get(column.name());
+            if (place != null) {
+                value(title, place, column, terms).ifPresent(value -> values.put(column.name(), value));
+            }
+        }
+        ofSender(contract)
+                .map(values::get)
+                .filter(name -> listed(contract, name).isEmpty())
+                .ifPresent(name -> terms.decisions().note(Message.of("title.new-sender").with("sender", Decisions.shown(name))));
+        return values;
+    }
+
+    private static Optional<String> value(Title title, TitleCell place, Column column, Terms terms) throws UnreadableFileException {
+        boolean isDate = TitleDates.areTakenBy(column);
+        List<String> found = title.find(place, isDate);
+        if (found.isEmpty()) {
+            if (isNeeded(terms.contract(), column)) {
+                throw new UnreadableFileException(REASON, isDate
+                        ? Message.of("title.no-date").with("column", column.title()).with("place", place.shown())
+                        : Message.of("title.missing").with("column", column.title()).with("place", place.shown()));
+            }
+            terms.decisions().note(Message.of("title.empty").with("column", column.title()).with("place", place.shown()));
+            return Optional.empty();
+        }
+        if (isDate) {
+            return Optional.of(TitleDates.of(String.join("\n", found), terms.decisions()).toString());
+        }
+        if (found.size() > 1) {
+            throw new UnreadableFileException(
+                    REASON, Message.of("title.several").with("column", column.title()).with("values", Decisions.listed(found)));
+        }
+        return Optional.of(found.get(0));
+    }
+
+    private static boolean isNeeded(DatasetContract contract, Column column) {
+        return column.required()
+                || List.of(ofSender(contract), contract.overview().time(), contract.series().flatMap(SeriesRules::dateColumn))
+                        .contains(Optional.of(column.name()));
+    }
+
+    /** The column from the title by which senders are recognised. */
+    public static Optional<String> ofSender(DatasetContract contract) {
+        return contract.senders().all().stream()
+                .flatMap(sender -> sender.mark().stream())
+                .map(Sender.Mark::column)
+                .filter(contract.reading().fromTitle()::containsKey)
+                .findFirst();
+    }
+
+    /** The sender whom all tables name. One who is not listed goes by that text, so that two new offices stay apart. */
+    public static Optional<String> sender(DatasetContract contract, TableLayout layout) {
+        List<String> names = layout.tables().stream()
+                .flatMap(table -> ofSender(contract).map(table.titles()::get).stream())
+                .map(name -> listed(contract, name).orElse(name))
+                .distinct()
+                .toList();
+        return names.size() == 1 ? Optional.of(names.get(0)) : Optional.empty();
+    }
+
+    private static Optional<String> listed(DatasetContract contract, String text) {
+        return contract.senders()
+                .byMarks(ofSender(contract).stream().toList())
+                .apply(List.of(Optional.of(text)))
+                .or(() -> contract.senders().all().stream()
+                        .filter(sender -> sender.allNames().stream().map(HeaderKey::of).anyMatch(HeaderKey.of(text)::equals))
+                        .map(Sender::name)
+                        .findFirst());
+    }
+}
