@@ -39,6 +39,7 @@ import io.landfall.contract.command.Role;
 import io.landfall.contract.command.Verb;
 import io.landfall.engine.worker.Worker;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -144,6 +145,11 @@ final class Bot implements AutoCloseable {
         return new CheckReports(parts.database, parts.reports, parts.histories, parts.hdfs, parts.changes);
     }
 
+    /** Writes the next workbook that a chat or a receipt waits for. */
+    Duration writeWorkbook() throws InterruptedException {
+        return parts.workbooks.writeNext(List.of(parts.pending, parts.sendReceipts));
+    }
+
     /** Serves the pages on a port; 0 for any free one. */
     WebServer pages(int port) {
         return new WebServer(pages, parts.settings.web(), port);
@@ -188,6 +194,7 @@ final class Bot implements AutoCloseable {
         workers.add(BackgroundWorker.start("file-totals", parts.fileTotals.signal(), parts.fileTotals::refresh));
         workers.add(BackgroundWorker.start("mail", parts.mails.signal(), parts.mails::sendNext));
         workers.add(BackgroundWorker.start("histories", parts.histories.signal(), parts.histories::follow));
+        workers.add(BackgroundWorker.start("workbooks", parts.workbooks.signal(), this::writeWorkbook));
         work("receipts", parts.sendReceipts::sendDue);
         work("reminders", parts.reminders::sendDue);
         work("digests", parts.digests::showChanged);

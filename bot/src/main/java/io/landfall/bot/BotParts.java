@@ -3,6 +3,7 @@ package io.landfall.bot;
 import io.landfall.bot.account.WebAccounts;
 import io.landfall.bot.control.PausedDatasets;
 import io.landfall.bot.control.PendingCommands;
+import io.landfall.bot.control.WorkbookOrders;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.dataset.Histories;
@@ -39,6 +40,7 @@ import io.landfall.bot.upload.SentFiles;
 import io.landfall.bot.upload.UsedNames;
 import io.landfall.bot.web.PageChanges;
 import io.landfall.bot.web.WebCommands;
+import io.landfall.bot.web.WorkerAnswers;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.engine.worker.Worker;
@@ -78,6 +80,8 @@ final class BotParts {
     final WebCommands webCommands;
     final WebHdfsFiles hdfs;
     final Worker worker;
+    final WorkerAnswers workerAnswers;
+    final WorkbookOrders workbooks;
     final Histories histories;
     final FileNotifier fileNotifier;
     final FileCache fileCache;
@@ -98,6 +102,8 @@ final class BotParts {
         this.clock = clock;
         this.settings = settings;
         this.worker = worker;
+        this.workerAnswers = new WorkerAnswers(worker, clock);
+        this.workbooks = new WorkbookOrders(database, worker, clock);
         this.messages = new OutgoingMessages(settings.language(), clock, toSend);
         this.chats = new Chats(settings.chats(), clock);
         this.datasets = new Datasets(database);
@@ -121,7 +127,7 @@ final class BotParts {
         this.reports = new Reports(histories);
 
         this.accounts = new WebAccounts(database, persons, settings.web(), clock);
-        this.rejectsButton = new RejectsButton(files, pending, messages);
+        this.rejectsButton = new RejectsButton(files, pending, workbooks, messages);
         this.inbox = new InboxFolder(settings.inbox(), settings.sentinel(), datasets::folder);
         this.usedNames = new UsedNames(inbox, histories);
         this.senderInbox = new SenderInbox(database, inbox, clock);
@@ -134,7 +140,7 @@ final class BotParts {
         this.fileTotals = new KeptFileTotals(settings.rows(), clock);
         this.receipts = new ReceiptWriter(datasets, fileTotals);
         SenderMessages toSenders = new SenderMessages(mails, messages);
-        this.sendReceipts = new SendReceipts(database, datasets, receipts, toSenders, events, clock);
+        this.sendReceipts = new SendReceipts(database, datasets, receipts, toSenders, workbooks, clock);
         this.reminders = new Reminders(database, datasets, totals, toSenders, clock);
         this.periodReports = new PeriodReports(database, datasets, histories, hdfs, events, files, clock);
         this.watchDatasets = new WatchDatasets(database, datasets, hdfs, totals, changes::touch, events, files, clock);

@@ -53,8 +53,8 @@ final class WebFeatures {
                         parts.reports,
                         parts.webCommands,
                         parts.settings.eraseAfter()),
-                new SamplePages(parts.webCommands, parts.hdfs, parts.datasets),
-                new RejectPages(parts.database, parts.webCommands, parts.hdfs),
+                new SamplePages(parts.webCommands, parts.workerAnswers, parts.hdfs, parts.datasets),
+                new RejectPages(parts.database, parts.webCommands, parts.workerAnswers, parts.hdfs),
                 this::addLinks,
                 new HistoryPages(parts.datasets, parts.histories, parts.hdfs, parts.webCommands),
                 new VersionActions(parts.datasets, parts.histories, parts.hdfs, parts.webCommands),
@@ -109,7 +109,7 @@ final class WebFeatures {
 
     private void addLinks(JavalinDefaultRoutingApi routes) {
         LinkGate gate = new LinkGate(parts.database, parts.datasets);
-        RejectPages rejects = new RejectPages(parts.database, parts.webCommands, parts.hdfs);
+        RejectPages rejects = new RejectPages(parts.database, parts.webCommands, parts.workerAnswers, parts.hdfs);
         new LinkButtons(parts.database, parts.webCommands, parts.settings.webAddress()).addTo(routes);
         new LinkPage(gate, parts.database, parts.senderInbox, parts.totals, parts.receipts, rejects, parts.clock)
                 .addTo(routes);

@@ -2,9 +2,12 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.contract.event.EventData;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.preview.WorkbookRequest;
+import io.landfall.engine.worker.NoAnswerException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -91,17 +94,39 @@ class BotTest {
         try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT)) {
             FileRef file = TestEvents.file("weather.csv");
             bot.take(TestEvents.wholeWay(file));
-            bot.answerCommands(reason -> "12 rejected rows of weather.csv", EventData.Outcome.DONE);
-            bot.receive(TestUpdates.press(1, 1, "rejects:" + file.key()));
-            Eventually.holds(() -> {
-                bot.show();
-                return bot.messenger.shown.stream().anyMatch(message -> message.endsWith("-rejects.xlsx"));
+            bot.worker.answer(WorkbookRequest.class, request -> {
+                if (bot.worker.asked.size() == 1) {
+                    throw new NoAnswerException(Message.of("worker.busy"));
+                }
+                return new WorkbookRequest.Written("of/" + request.fileId(), Message.text("12 rejected rows of weather.csv"));
             });
+            bot.receive(TestUpdates.press(1, 1, "rejects:" + file.key()));
+            for (int minute = 0; minute < 3; minute++) {
+                bot.bot.writeWorkbook();
+                bot.clock.pass(Duration.ofMinutes(1));
+            }
+            bot.show();
 
+            assertThat(bot.worker.asked).hasSize(2);
             assertThat(bot.messenger.shown)
                     .anyMatch(message -> message.contains("12 rejected rows of weather.csv"))
-                    .anyMatch(message -> message.endsWith(" climate-daily.rejects.xlsx control/shown/climate-daily/"
-                            + file.fileId() + "-rejects.xlsx"));
+                    .anyMatch(message -> message.endsWith(" climate-daily.rejects.xlsx of/" + file.fileId()));
+        }
+    }
+
+    @Test
+    void saysInTheChatWhyThereIsNoTable() throws Exception {
+        try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT)) {
+            FileRef file = TestEvents.file("weather.csv");
+            bot.take(TestEvents.wholeWay(file));
+            bot.worker.answer(WorkbookRequest.class, request -> {
+                throw new NoAnswerException(Message.of("worker.memory").with("megabytes", 7));
+            });
+            bot.receive(TestUpdates.press(1, 1, "rejects:" + file.key()));
+            bot.bot.writeWorkbook();
+            bot.show();
+
+            assertThat(bot.messenger.shown).anyMatch(message -> message.contains("more than 7 MB")).noneMatch(message -> message.contains(".xlsx"));
         }
     }
 

@@ -94,6 +94,7 @@ final class LoneBot implements AutoCloseable {
         database = TestDatabase.open(folder);
         TestEvents.keepDatasets(database);
         bot = new Bot(database, settings, worker, clock);
+        worker.answerFrom(bot.parts.hdfs);
         job = new TestJob(hdfs, bot);
         send = bot.sendMessages(messenger);
     }

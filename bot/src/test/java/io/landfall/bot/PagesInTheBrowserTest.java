@@ -23,6 +23,7 @@ import io.landfall.contract.source.TopicSource;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.contract.store.ProposedContract.Question;
+import io.landfall.engine.preview.RejectsRequest;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -351,13 +353,18 @@ final class PagesInTheBrowserTest {
             slow.answer(report, any -> "too late", EventData.Outcome.REFUSED);
             browser.await("#notice.bad", "too late");
 
+            CountDownLatch read = new CountDownLatch(1);
+            slow.worker.answer(RejectsRequest.class, request -> {
+                read.await();
+                return bot.worker.ask(request);
+            });
             Future<?> opened = CompletableFuture.runAsync(
                     () -> browser.driver().get("http://127.0.0.1:" + its.port() + pages.get("rejects")));
-            StageEvent rejects = slow.awaitCommand();
+            Eventually.holds(() -> !slow.worker.asked.isEmpty());
             slow.clock.pass(Duration.ofMinutes(1));
             opened.get();
             browser.await("[data-pending]");
-            slow.answer(rejects, any -> "done", EventData.Outcome.DONE);
+            read.countDown();
             assertThat(browser.await("[aria-invalid=true]").getAttribute("value"))
                     .isEqualTo("3o5");
         }

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.bot.outgoing.PublishEvents;
 import io.landfall.bot.web.WebServer;
 import io.landfall.chat.Browser;
-import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.Replacement;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.RejectOverview;
 import io.landfall.contract.ledger.RejectOverview.Cause;
 import io.landfall.contract.ledger.RejectOverview.Filter;
@@ -21,6 +19,7 @@ import io.landfall.contract.ledger.RejectOverview.Value;
 import io.landfall.contract.ledger.RejectedRows;
 import io.landfall.contract.ledger.RowPlace;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.preview.RejectsRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,6 +78,7 @@ final class RejectsInTheBrowserTest {
         bot = new LoneBot(folder, hdfs.address());
         server = bot.bot.pages(0);
         bot.take(TestEvents.wholeWay(FILE));
+        bot.worker.answer(RejectsRequest.class, this::list);
         PublishEvents publish = bot.bot.publishEvents(this::answer);
         bot.bot.work("job", () -> {
             publish.publishWaiting();
@@ -99,18 +99,14 @@ final class RejectsInTheBrowserTest {
     private void answer(StageEvent event) {
         if (event.data() instanceof EventData.Command command) {
             Request request = new Request(Verb.of(command.verb()).orElseThrow(), command.arguments());
-            if (request.verb() == Verb.REJECTS) {
-                list(request);
-            } else {
-                sent.add(request);
-            }
-            bot.answer(event, any -> command.verb(), request.verb() == Verb.REJECTS ? EventData.Outcome.DONE : outcome);
+            sent.add(request);
+            bot.answer(event, any -> command.verb(), outcome);
         }
     }
 
-    private void list(Request request) {
-        Filter filter = Filter.of(request.arguments());
-        long skip = request.find(Argument.SKIP).orElse(0L);
+    private RejectedRows list(RejectsRequest request) {
+        Filter filter = request.filter();
+        long skip = request.skip();
         List<RejectedRows.Row> rows = new ArrayList<>();
         if (filter.equals(Filter.ALL)) {
             rows.add(new RejectedRows.Row(
@@ -160,15 +156,14 @@ final class RejectsInTheBrowserTest {
                 rows.size(),
                 isMended ? List.of(ZERO.inWords("День")) : List.of(),
                 List.of(new RejectOverview.Lasting(new Replacement("count", "пара", false, "2"), "Штук")));
-        hdfs.write(
-                Layout.rejects(FILE.dataset(), FILE.fileId()),
+        listings.incrementAndGet();
+        return
                 new RejectedRows(
                         FILE,
                         List.of("id", "day", "count", "note"),
                         rows.stream().skip(skip).toList(),
                         rows.size(),
-                        Optional.of(overview)));
-        listings.incrementAndGet();
+                        Optional.of(overview));
     }
 
     private static Message noNumber(String text) {

@@ -91,6 +91,7 @@ class SenderMessagesTest {
     private List<String> mails() throws Exception {
         Bot bot = offices.lone.bot;
         bot.parts.sendReceipts.sendDue();
+        Eventually.holds(() -> !bot.writeWorkbook().isZero());
         offices.look();
         bot.parts.fileTotals.refresh();
         bot.parts.sendReceipts.sendDue();

@@ -1,7 +1,12 @@
 package io.landfall.bot;
 
 import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.LedgerFiles;
+import io.landfall.contract.ledger.RejectedRows;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.preview.RejectsRequest;
+import io.landfall.engine.preview.WorkbookRequest;
 import io.landfall.engine.worker.NoAnswerException;
 import io.landfall.engine.worker.Worker;
 import io.landfall.engine.worker.WorkerRequest;
@@ -24,6 +29,15 @@ final class TestWorker implements Worker {
 
     <A, R extends WorkerRequest<A>> void answer(Class<R> kind, Answering<R, A> answering) {
         answers.put(kind, request -> answering.to(kind.cast(request)));
+    }
+
+    /** Answers with the rejected rows and the workbooks that a test has put where the job's commands write them. */
+    void answerFrom(LedgerFiles hdfs) {
+        Message missing = Message.of("command.not-sealed");
+        answer(RejectsRequest.class, request -> Json.read(
+                hdfs.read(Layout.rejects(request.dataset(), request.fileId())).orElseThrow(() -> new NoAnswerException(missing)),
+                RejectedRows.class));
+        answer(WorkbookRequest.class, request -> new WorkbookRequest.Written(Layout.rejectsWorkbook(request.dataset(), request.fileId()), Message.NONE));
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.RejectedRows;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Fields;
@@ -21,6 +22,9 @@ import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.store.ContractSet;
+import io.landfall.engine.preview.RejectsRequest;
+import io.landfall.engine.preview.WorkbookRequest;
+import io.landfall.engine.worker.NoAnswerException;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,7 +39,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -349,28 +355,60 @@ class WebPagesTest {
     void waitsForAWorkbookThatTakesMinutesAndFailsVisiblyWithoutOne() throws Exception {
         FileRef file = TestEvents.file("weather.csv");
         String page = "/rejects/climate-daily/" + file.fileId();
-        hdfs.write(Layout.rejectsWorkbook(file.dataset(), file.fileId()), "the workbook");
-
-        Future<HttpResponse<String>> slow = begin(page + "/workbook");
-        StageEvent command = bot.awaitCommand();
-        for (int round = 0; round < 2; round++) { // The page gives up, and at last sends its command again.
-            Future<HttpResponse<String>> rows = begin(page);
-            bot.awaitCommand();
-            bot.clock.pass(Duration.ofMinutes(round == 0 ? 6 : 1));
-            assertThat(rows.get().body()).contains("data-pending");
-        }
-        bot.answer(command, any -> "4 rejected rows", EventData.Outcome.DONE);
-        assertThat(slow.get().body()).isEqualTo("the workbook");
-
-        Future<HttpResponse<String>> refused = begin(page + "/workbook");
-        bot.answer(bot.awaitCommand(), any -> "it is not sealed", EventData.Outcome.REFUSED);
-        assertThat(refused.get().statusCode()).isEqualTo(409);
-        assertThat(refused.get().body()).contains("was not made", "it is not sealed");
+        hdfs.write("written", "the workbook");
+        CountDownLatch read = new CountDownLatch(1);
+        bot.worker.answer(WorkbookRequest.class, request -> {
+            read.await();
+            return new WorkbookRequest.Written("written", Message.NONE);
+        });
 
         Future<HttpResponse<String>> unanswered = begin(page + "/workbook");
-        bot.awaitCommand();
+        Eventually.holds(() -> !bot.worker.asked.isEmpty());
         bot.clock.pass(Duration.ofMinutes(11));
         assertThat(unanswered.get().statusCode()).isEqualTo(504);
+        read.countDown();
+        assertThat(get(page + "/workbook").body()).isEqualTo("the workbook");
+        assertThat(bot.worker.asked).as("the late answer is used").hasSize(1);
+
+        bot.worker.answer(WorkbookRequest.class, request -> {
+            throw new NoAnswerException(Message.text("it is not sealed"));
+        });
+        HttpResponse<String> refused = get(page + "/workbook");
+        assertThat(refused.statusCode()).isEqualTo(409);
+        assertThat(refused.body()).contains("was not made", "it is not sealed");
+    }
+
+    @Test
+    void givesEachViewerOfAFileTheAnswerToTheirOwnRequest() throws Exception {
+        FileRef file = TestEvents.file("weather.csv");
+        String page = "/rejects/climate-daily/" + file.fileId();
+        CountDownLatch read = new CountDownLatch(1);
+        bot.worker.answer(WorkbookRequest.class, request -> {
+            String path = WorkbookRequest.path(file, request.language());
+            hdfs.write(path, "reasons in " + request.language());
+            read.await();
+            return new WorkbookRequest.Written(path, Message.NONE);
+        });
+        bot.worker.answer(RejectsRequest.class, request -> {
+            read.await();
+            List<String> cells = List.of("after " + request.skip() + " rows");
+            return new RejectedRows(file, List.of("day"), List.of(new RejectedRows.Row(1, 2, Message.text("no day"), List.of(0), cells)), 1);
+        });
+
+        Future<HttpResponse<String>> english = begin(page + "/workbook");
+        Future<HttpResponse<String>> russian = browser.sendAsync(
+                request(page + "/workbook").header("Accept-Language", "ru").build(), HttpResponse.BodyHandlers.ofString());
+        List<Future<HttpResponse<String>>> pages = IntStream.rangeClosed(1, 10).mapToObj(skip -> begin(page + "?skip=" + skip)).toList();
+        Eventually.holds(() -> bot.worker.asked.size() == 8); // the others wait for a place
+        read.countDown();
+
+        assertThat(english.get().body()).isEqualTo("reasons in en");
+        assertThat(russian.get().body()).isEqualTo("reasons in ru");
+        for (int skip = 1; skip <= 10; skip++) {
+            assertThat(pages.get(skip - 1).get().body()).contains("after " + skip + " rows");
+        }
+        assertThat(get(page + "?skip=many").body()).contains("many").doesNotContain("data-pending");
+        assertThat(bot.worker.asked).hasSize(12);
     }
 
     @Test

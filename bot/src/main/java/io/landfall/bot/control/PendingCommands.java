@@ -15,13 +15,15 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.message.Message;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Publishes commands for the other parts of Landfall, and shows each result in the message that answers the command. */
-public final class PendingCommands {
+public final class PendingCommands implements WorkbookOrders.Recipient {
     private final OutgoingMessages messages;
     private final OutgoingEvents events;
     private final CommandRecords records;
@@ -40,6 +42,12 @@ public final class PendingCommands {
 
     /** Publishes a command if the person may give it, once for each update from Telegram; returns the first answer. */
     public Content.Text publish(Transaction transaction, CommandCall asked, Request request, PendingCommand command) {
+        EventData.Command given = new EventData.Command(request.verb().word(), request.arguments(), "telegram:" + asked.person().id());
+        return begin(transaction, asked, request, command, id -> events.publishCommand(transaction, id, given, clock.instant()));
+    }
+
+    /** The same for a command that is started in another way, under the id that its result must have. */
+    public Content.Text begin(Transaction transaction, CommandCall asked, Request request, PendingCommand command, Consumer<String> start) {
         String verb = request.verb().word();
         Map<String, String> arguments = request.arguments();
         if (!asked.person().may(request.verb().role(), request.find(Argument.DATASET))) {
@@ -47,13 +55,8 @@ public final class PendingCommands {
             return Content.Text.of(asked.texts().get("not-permitted.dataset"));
         }
         String commandId = "telegram-" + asked.key();
-        events.publishCommand(
-                transaction,
-                commandId,
-                new EventData.Command(
-                        verb, arguments, "telegram:" + asked.person().id()),
-                clock.instant());
         if (find(transaction, commandId).isEmpty()) {
+            start.accept(commandId);
             transaction.update(
                     "insert into chat_command (command_id, chat_id, message_key, body) values (?, ?, ?, ?)",
                     commandId,
@@ -93,19 +96,23 @@ public final class PendingCommands {
 
     /** Brings the answer to a command to the chat that gave it, and the table that was made. */
     void answer(Transaction transaction, CommandResult result) {
-        change(transaction, result.commandId(), command -> command.answered(result.outcome(), result.coded()));
-        if (result.outcome() == Outcome.DONE) {
-            find(transaction, result.commandId())
-                    .ifPresent(published -> published
-                            .command()
-                            .table()
-                            .ifPresent(table -> messages.put(
-                                    transaction,
-                                    new MessageRequest(
-                                            "table:" + result.commandId(),
-                                            published.chatId(),
-                                            table,
-                                            Optional.of(published.messageKey())))));
-        }
+        answer(transaction, result.commandId(), result.outcome(), result.coded(), Optional.empty());
+    }
+
+    private void answer(Transaction transaction, String id, Outcome outcome, Message message, Optional<String> path) {
+        change(transaction, id, command -> command.answered(outcome, message));
+        Optional<Published> published = find(transaction, id).filter(any -> outcome == Outcome.DONE);
+        published.flatMap(found -> found.command().table())
+                .map(table -> new MessageRequest(
+                        "table:" + id,
+                        published.get().chatId(),
+                        new Content.Table(table.name(), path.orElse(table.path()), table.caption()),
+                        Optional.of(published.get().messageKey())))
+                .ifPresent(table -> messages.put(transaction, table));
+    }
+
+    @Override
+    public void takeWorkbook(Transaction transaction, String id, Optional<String> path, Message message) {
+        answer(transaction, id, path.isPresent() ? Outcome.DONE : Outcome.FAILED, message, path);
     }
 }

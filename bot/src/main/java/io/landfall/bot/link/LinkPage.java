@@ -170,8 +170,8 @@ public final class LinkPage implements WebFeature {
         }
         Optional<RejectsView> rows = Optional.empty();
         if (LinkView.hasRejects(view)) {
-            RejectPages.Listing listing = rejects.list(visit.context(), visit.request(Verb.REJECTS, view.file()), "");
-            if (listing.message().isEmpty()) {
+            RejectPages.Listing listing = rejects.list(visit.context(), visit.request(Verb.REJECTS, view.file()));
+            if (listing.rows().isEmpty() && listing.message().isEmpty()) {
                 return Shown.working(file.fileId(), file.name());
             }
             rows = listing.rows()

@@ -2,6 +2,7 @@ package io.landfall.bot.receipt;
 
 import io.landfall.bot.contact.Contact;
 import io.landfall.bot.contact.Contacts;
+import io.landfall.bot.control.WorkbookOrders;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
@@ -10,24 +11,19 @@ import io.landfall.bot.file.FileVersions;
 import io.landfall.bot.file.FileView;
 import io.landfall.bot.file.ShownState;
 import io.landfall.bot.outgoing.Content;
-import io.landfall.bot.outgoing.OutgoingEvents;
 import io.landfall.bot.text.Texts;
-import io.landfall.contract.command.Argument;
-import io.landfall.contract.command.Request;
-import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.layout.CorrectionName;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.preview.WorkbookRequest;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -35,7 +31,7 @@ import java.util.Set;
  * Sends a receipt whenever a file has an outcome that its sender does not know yet. Events only mark the file; the receipt is queued
  * in the transaction that notes its outcome, so neither a restart nor a replay repeats it.
  */
-public final class SendReceipts implements EventReaction {
+public final class SendReceipts implements EventReaction, WorkbookOrders.Recipient {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration IDLE = Duration.ofSeconds(5);
 
@@ -65,7 +61,7 @@ public final class SendReceipts implements EventReaction {
     private final FileVersions files;
     private final ReceiptWriter receipts;
     private final SenderMessages messages;
-    private final OutgoingEvents events;
+    private final WorkbookOrders workbooks;
     private final Clock clock;
 
     /** Takes its parts. */
@@ -74,29 +70,29 @@ public final class SendReceipts implements EventReaction {
             Datasets datasets,
             ReceiptWriter receipts,
             SenderMessages messages,
-            OutgoingEvents events,
+            WorkbookOrders workbooks,
             Clock clock) {
         this.database = database;
         this.datasets = datasets;
         this.files = new FileVersions(datasets);
         this.receipts = receipts;
         this.messages = messages;
-        this.events = events;
+        this.workbooks = workbooks;
         this.clock = clock;
     }
 
     /** A row of the table {@code receipt}. */
     private record Pending(
-            String fileId, String reported, String commandId, Instant askedAt, Optional<Boolean> written) {}
+            String fileId, String reported, String commandId, Instant askedAt, Optional<Boolean> written, String workbook) {}
+
+    @Override
+    public void takeWorkbook(Transaction transaction, String id, Optional<String> path, Message message) {
+        transaction.update("update receipt set written = ?, workbook = ? where command_id = ?", path.isPresent(), path.orElse(""), id);
+    }
 
     @Override
     public void react(Transaction transaction, StageEvent event) {
-        if (event.data() instanceof EventData.CommandResult result) {
-            transaction.update(
-                    "update receipt set written = ? where command_id = ?",
-                    result.outcome() == EventData.Outcome.DONE,
-                    result.commandId());
-        } else if (OUTCOMES.contains(event.type())) {
+        if (OUTCOMES.contains(event.type())) {
             FileVersions.subject(event.data())
                     .filter(file -> !Contacts.withReceipts(transaction, file.dataset(), event.time())
                             .isEmpty())
@@ -168,7 +164,7 @@ public final class SendReceipts implements EventReaction {
                                 row.getString("reported"),
                                 Transaction.text(row, "command_id").orElse(""),
                                 Transaction.instant(row, "asked_at").orElse(Instant.EPOCH),
-                                Optional.ofNullable(row.getObject("written", Boolean.class))),
+                                Optional.ofNullable(row.getObject("written", Boolean.class)), Transaction.text(row, "workbook").orElse("")),
                         fileId)
                 .orElseThrow();
     }
@@ -226,7 +222,7 @@ public final class SendReceipts implements EventReaction {
         }
         Content.Table table = new Content.Table(
                 CorrectionName.of(contract.dataset(), ".xlsx"),
-                Layout.rejectsWorkbook(contract.dataset(), pending.fileId()),
+                pending.workbook(),
                 texts.get("receipt.workbook"));
         String html = ReceiptText.html(file, contact.sender(), receipt, texts);
         String remedy = !hasWorkbook.get()
@@ -251,7 +247,7 @@ public final class SendReceipts implements EventReaction {
                 file.file().fileId());
     }
 
-    /** Whether the job has written the rejected rows; empty while that is open. The first call asks for them. */
+    /** Whether the worker has written the rejected rows; empty while that is open. The first call asks for them. */
     private Optional<Boolean> workbook(Transaction transaction, Pending pending, FileRef file, Texts texts) {
         String id = "receipt-" + file.key();
         Instant now = clock.instant();
@@ -261,14 +257,7 @@ public final class SendReceipts implements EventReaction {
                             .filter(any ->
                                     pending.askedAt().plus(WORKBOOK_TIMEOUT).isBefore(now)));
         }
-        Request request = new Request(Verb.REJECTS, Map.of())
-                .with(Argument.DATASET, file.dataset())
-                .with(Argument.FILE_ID, file.fileId())
-                .with(Argument.GENERATION, (long) file.generation())
-                .with(Argument.WORKBOOK, true)
-                .with(Argument.LANGUAGE, texts.language());
-        events.publishCommand(
-                transaction, id, new EventData.Command(request.verb().word(), request.arguments(), "receipt"), now);
+        workbooks.add(transaction, id, new WorkbookRequest(file.dataset(), file.fileId(), Optional.of((long) file.generation()), texts.language()));
         transaction.update(
                 "update receipt set command_id = ?, asked_at = ?, written = null where file_id = ?",
                 id,

@@ -5,22 +5,22 @@ import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Database;
+import io.landfall.bot.text.Texts;
 import io.landfall.bot.web.Download;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
+import io.landfall.bot.web.WorkerAnswers;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
-import io.landfall.contract.event.EventData.CommandResult;
-import io.landfall.contract.event.EventData.Outcome;
-import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
-import io.landfall.contract.ledger.RejectOverview;
-import io.landfall.contract.ledger.RejectOverview.Filter;
 import io.landfall.contract.ledger.RejectedRows;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.preview.RejectsRequest;
+import io.landfall.engine.preview.WorkbookRequest;
+import io.landfall.engine.worker.NoAnswerException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +31,14 @@ import java.util.TreeMap;
 public final class RejectPages implements WebFeature {
     private final Database database;
     private final WebCommands commands;
+    private final WorkerAnswers worker;
     private final LedgerFiles hdfs;
 
     /** Takes its parts. */
-    public RejectPages(Database database, WebCommands commands, LedgerFiles hdfs) {
+    public RejectPages(Database database, WebCommands commands, WorkerAnswers worker, LedgerFiles hdfs) {
         this.database = database;
         this.commands = commands;
+        this.worker = worker;
         this.hdfs = hdfs;
     }
 
@@ -78,21 +80,23 @@ public final class RejectPages implements WebFeature {
 
     /** Sends the rejected rows of a request's file as a workbook, or sets the status and returns why there is none. */
     public Optional<String> sendWorkbook(Context context, Request request) throws IOException, InterruptedException {
-        String dataset = request.get(Argument.DATASET);
-        Optional<CommandResult> result = commands.readForDownload(
-                context,
-                request.with(Argument.WORKBOOK, true)
-                        .with(Argument.LANGUAGE, Pages.texts(context).language()));
-        Optional<byte[]> workbook =
-                result.filter(of -> of.outcome() == Outcome.DONE).isPresent()
-                        ? hdfs.read(Layout.rejectsWorkbook(dataset, request.get(Argument.FILE_ID)))
-                        : Optional.empty();
-        if (workbook.isEmpty()) {
-            context.status(result.isEmpty() ? HttpStatus.GATEWAY_TIMEOUT : HttpStatus.CONFLICT);
-            return Optional.of(
-                    (Pages.texts(context).get("rejects.no-workbook") + " " + message(context, result)).strip());
+        commands.check(context, request);
+        Texts texts = Pages.texts(context);
+        WorkbookRequest wanted = new WorkbookRequest(
+                request.get(Argument.DATASET), request.get(Argument.FILE_ID), request.find(Argument.GENERATION), texts.language());
+        Optional<WorkbookRequest.Written> written;
+        try {
+            written = worker.await(context, wanted, etag(wanted.fileId()), WorkerAnswers.DOWNLOAD_TIMEOUT);
+        } catch (NoAnswerException e) {
+            context.status(HttpStatus.CONFLICT);
+            return Optional.of(texts.get("rejects.no-workbook") + " " + texts.said(e.coded()));
         }
-        Download.attachment(context, dataset + ".rejects", "xlsx").send(out -> out.write(workbook.get()));
+        Optional<byte[]> workbook = written.isPresent() ? hdfs.read(written.get().path()) : Optional.empty();
+        if (workbook.isEmpty()) {
+            context.status(written.isEmpty() ? HttpStatus.GATEWAY_TIMEOUT : HttpStatus.CONFLICT);
+            return Optional.of(texts.get("rejects.no-workbook"));
+        }
+        Download.attachment(context, wanted.dataset() + ".rejects", "xlsx").send(out -> out.write(workbook.get()));
         return Optional.empty();
     }
 
@@ -112,35 +116,30 @@ public final class RejectPages implements WebFeature {
             context.status(HttpStatus.NOT_MODIFIED);
             return;
         }
-        Listing listing = list(context, request, etag);
+        Listing listing = list(context, request);
         render(context, listing.rows(), listing.message());
     }
 
     /** Rejected rows, or why there are none. Both are empty if they should be asked for again. */
     public record Listing(Optional<RejectsView> rows, String message) {}
 
-    /** Asks the job for the rows that a request selects. */
-    public Listing list(Context context, Request request, String etag) throws IOException, InterruptedException {
-        Optional<CommandResult> result = commands.read(context, request);
-        Optional<RejectedRows> rows =
-                result.filter(of -> of.outcome() == Outcome.DONE).isPresent()
-                        ? hdfs.read(Layout.rejects(request.get(Argument.DATASET), request.get(Argument.FILE_ID)))
-                                .map(json -> Json.read(json, RejectedRows.class))
-                        : Optional.empty();
-        if (rows.flatMap(RejectedRows::overview)
-                .filter(overview -> !answers(overview, request))
-                .isPresent()) {
-            return new Listing(Optional.empty(), ""); // the rows of another reader came between
+    /** Asks the worker for the rows that a request selects. */
+    public Listing list(Context context, Request request) throws IOException, InterruptedException {
+        commands.check(context, request);
+        Optional<Message> problem = request.problem();
+        if (problem.isPresent()) {
+            return new Listing(Optional.empty(), Pages.texts(context).said(problem.get()));
         }
-        return new Listing(rows.map(found -> RejectsView.of(found, etag)), message(context, result));
+        String etag = etag(request.get(Argument.FILE_ID));
+        try {
+            Optional<RejectedRows> rows = worker.await(context, RejectsRequest.of(request.arguments()), etag, WorkerAnswers.PAGE_TIMEOUT);
+            return new Listing(rows.map(found -> RejectsView.of(found, etag)), "");
+        } catch (NoAnswerException e) {
+            return new Listing(Optional.empty(), Pages.texts(context).said(e.coded()));
+        }
     }
 
-    private static boolean answers(RejectOverview overview, Request request) {
-        return overview.filter().equals(Filter.of(request.arguments()))
-                && overview.skip() == request.find(Argument.SKIP).orElse(0L);
-    }
-
-    /** Changes when a generation of the file has been processed, so that an open page makes the job read it only then. */
+    /** Changes when a generation of the file has been processed, so that an open page makes the worker read it only then. */
     private String etag(String fileId) {
         return "\""
                 + database.inTransaction(transaction -> transaction.first(
@@ -149,10 +148,6 @@ public final class RejectPages implements WebFeature {
                                 fileId))
                         .orElseThrow()
                 + "\"";
-    }
-
-    private static String message(Context context, Optional<CommandResult> result) {
-        return result.map(CommandResult::coded).map(Pages.texts(context)::said).orElse("");
     }
 
     private static void render(Context context, Optional<RejectsView> rows, String message) {

@@ -42,7 +42,6 @@ public final class WebCommands implements EventReaction, WebFeature {
 
     private static final String REQUESTER = "requester";
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
     private final Database database;
@@ -67,12 +66,8 @@ public final class WebCommands implements EventReaction, WebFeature {
 
     /** The result of a command that only reads; empty if there is none yet. The next request waits for the same command. */
     public Optional<CommandResult> read(Context context, Request request) throws IOException, InterruptedException {
-        return read(context, command(context, request), REQUEST_TIMEOUT);
-    }
-
-    private Optional<CommandResult> read(Context context, Command command, Duration timeout)
-            throws IOException, InterruptedException {
-        Instant deadline = clock.instant().plus(timeout);
+        Command command = command(context, request);
+        Instant deadline = clock.instant().plus(REQUEST_TIMEOUT);
         CompletableFuture<CommandResult> shared = results.shared(command);
         if (!results.isUnderway(shared)) {
             send(command, shared);
@@ -84,10 +79,9 @@ public final class WebCommands implements EventReaction, WebFeature {
         return result;
     }
 
-    /** The same for a download, which can't ask again and so waits much longer. */
-    public Optional<CommandResult> readForDownload(Context context, Request request)
-            throws IOException, InterruptedException {
-        return read(context, command(context, request), DOWNLOAD_TIMEOUT);
+    /** Refuses a visitor who may not give a command, without sending it. */
+    public void check(Context context, Request request) {
+        requester(context, request);
     }
 
     /** Lets the commands of a request pass without a person. The caller must check each of them itself. */
@@ -96,9 +90,13 @@ public final class WebCommands implements EventReaction, WebFeature {
     }
 
     private Command command(Context context, Request request) {
+        return new Command(request.verb().word(), request.arguments(), requester(context, request));
+    }
+
+    private String requester(Context context, Request request) {
         String permitted = context.attribute(REQUESTER);
         if (permitted != null) {
-            return new Command(request.verb().word(), request.arguments(), permitted);
+            return permitted;
         }
         Person person = permit(context, request.verb().role(), request.verb().word() + " " + request.arguments());
         // "join" takes files from outside of the dataset.
@@ -111,7 +109,7 @@ public final class WebCommands implements EventReaction, WebFeature {
                     request.verb().word() + " " + request.arguments(),
                     Pages.texts(context).get("account.limited"));
         }
-        return new Command(request.verb().word(), request.arguments(), person.onThePage());
+        return person.onThePage();
     }
 
     /** The id for a command of a page, or for its record. */

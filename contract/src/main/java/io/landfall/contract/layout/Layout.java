@@ -220,7 +220,7 @@ public final class Layout {
         return FULL + "/" + dataset;
     }
 
-    /** Rejected rows of a file, for the web page. */
+    /** Rejected rows of a file, as the last command {@code rejects} listed them. */
     public static String rejects(String dataset, String fileId) {
         return SHOWN + "/" + dataset + "/" + fileId + "-rejects.json";
     }

@@ -1,6 +1,7 @@
 package io.landfall.engine.worker;
 
 import io.landfall.contract.message.Message;
+import java.util.Set;
 
 /** A request has no answer; the message is for the person who asked. */
 public final class NoAnswerException extends Exception {
@@ -11,6 +12,11 @@ public final class NoAnswerException extends Exception {
     public NoAnswerException(Message message) {
         super(message.english());
         this.coded = message;
+    }
+
+    /** Whether the cause may be outside of the request, such as a restart of HDFS. */
+    public boolean isTemporary() {
+        return Set.of("worker.busy", "worker.failed", "worker.ended").contains(coded.code());
     }
 
     /** The message for any language. */

@@ -1,5 +1,6 @@
 package io.landfall.job.control;
 
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.job.blocking.BlockingWork;
@@ -8,7 +9,6 @@ import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.Claims;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
 import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.streaming.api.functions.async.ResultFuture;
 import org.apache.flink.streaming.api.functions.async.RichAsyncFunction;
@@ -20,14 +20,12 @@ import org.apache.flink.streaming.api.functions.async.RichAsyncFunction;
  */
 public final class CommandExecution extends RichAsyncFunction<StageEvent, Claims> {
     private static final long serialVersionUID = 1L;
-    private static final int LONG_AT_ONCE = 2;
     private static final int FILES_AT_ONCE = 4;
 
     private final JobSettings settings;
     private final JobContracts contracts;
     private transient Control control;
-    private transient ExecutorService shortOnes;
-    private transient ExecutorService longOnes;
+    private transient CommandThreads threads;
     private transient BlockingWork work;
 
     /** Works below the root of these settings, under these contracts. */
@@ -40,8 +38,7 @@ public final class CommandExecution extends RichAsyncFunction<StageEvent, Claims
     @Override
     public void open(OpenContext context) throws IOException {
         work = new BlockingWork();
-        shortOnes = work.threads(1);
-        longOnes = work.threads(LONG_AT_ONCE);
+        threads = new CommandThreads(work);
         control = Control.connect(settings, contracts, work.threads(FILES_AT_ONCE));
     }
 
@@ -52,7 +49,7 @@ public final class CommandExecution extends RichAsyncFunction<StageEvent, Claims
             return;
         }
         work.run(
-                control.isLong(command) ? longOnes : shortOnes,
+                threads.of(Verb.of(command.verb()).orElseThrow(), control.isLong(command)),
                 () -> List.of(control.carryOut(event, command)),
                 result);
     }

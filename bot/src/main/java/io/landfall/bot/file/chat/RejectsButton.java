@@ -5,6 +5,7 @@ import io.landfall.bot.command.ButtonCall;
 import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.control.PendingCommand;
 import io.landfall.bot.control.PendingCommands;
+import io.landfall.bot.control.WorkbookOrders;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.file.FileState;
 import io.landfall.bot.file.FileStates;
@@ -13,13 +14,12 @@ import io.landfall.bot.outgoing.DeliveryReaction;
 import io.landfall.bot.outgoing.OutgoingMessage;
 import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.text.HtmlText;
-import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.layout.CorrectionName;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.layout.Layout;
+import io.landfall.engine.preview.WorkbookRequest;
 import java.util.Optional;
 
 /** The button under a file with rejected rows: sends them as a workbook that comes back corrected. */
@@ -28,12 +28,14 @@ public final class RejectsButton implements ButtonAction, DeliveryReaction {
 
     private final FileStates files;
     private final PendingCommands commands;
+    private final WorkbookOrders workbooks;
     private final OutgoingMessages messages;
 
     /** Takes its parts. */
-    public RejectsButton(FileStates files, PendingCommands commands, OutgoingMessages messages) {
+    public RejectsButton(FileStates files, PendingCommands commands, WorkbookOrders workbooks, OutgoingMessages messages) {
         this.files = files;
         this.commands = commands;
+        this.workbooks = workbooks;
         this.messages = messages;
     }
 
@@ -76,17 +78,16 @@ public final class RejectsButton implements ButtonAction, DeliveryReaction {
         CommandCall asked = press.asCommand();
         Content.Table table = new Content.Table(
                 CorrectionName.of(file.dataset(), ".xlsx"),
-                Layout.rejectsWorkbook(file.dataset(), file.fileId()),
+                WorkbookRequest.path(file, press.texts().language()),
                 press.texts().get("table.correct"));
-        Request request = FileCommandButton.request(Verb.REJECTS, file)
-                .with(Argument.WORKBOOK, true)
-                .with(Argument.LANGUAGE, press.texts().language());
+        Request request = FileCommandButton.request(Verb.REJECTS, file);
+        WorkbookRequest workbook = new WorkbookRequest(file.dataset(), file.fileId(), Optional.empty(), press.texts().language());
         PendingCommand command = PendingCommand.ofTable(press.texts().get("asked.rejects", file.name()), table);
         messages.put(
                 transaction,
                 asked.messageKey(),
                 press.chatId(),
-                commands.publish(transaction, asked, request, command));
+                commands.begin(transaction, asked, request, command, id -> workbooks.add(transaction, id, workbook)));
         return "";
     }
 }
