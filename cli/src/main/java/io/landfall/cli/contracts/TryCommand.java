@@ -4,6 +4,7 @@ import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.VerbLine;
 import io.landfall.cli.context.WrongInputException;
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.json.Json;
@@ -16,6 +17,8 @@ import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.trial.ContractEffects;
 import io.landfall.engine.trial.ContractTrial;
+import io.landfall.engine.trial.WiderContract;
+import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -183,12 +186,15 @@ public final class TryCommand implements Callable<Integer> {
         }
     }
 
-    private Outcome outcome(DatasetContract contract, String name, Map<String, String> answers)
+    private Outcome outcome(DatasetContract declared, String name, Map<String, String> answers)
             throws WrongInputException, IOException {
         long rows = shown.equals("all") ? Long.MAX_VALUE : Long.parseLong(shown);
         try {
-            Inspection inspection = new InspectContent(contract, Long.MAX_VALUE, answers)
-                    .inspect(context.file(name).original());
+            Original original = context.file(name).original();
+Inspection first = new InspectContent(declared, Long.MAX_VALUE, answers).inspect(original);
+Optional<DatasetContract> wider = first.growth().isEmpty() ? Optional.empty() : WiderContract.of(ContractReader.complete(context.contractFile(contractName)), first.growth());
+DatasetContract contract = wider.orElse(declared);
+Inspection inspection = wider.isEmpty() ? first : new InspectContent(contract, Long.MAX_VALUE, answers).inspect(original).needing(first.growth());
             ContractTrial.SourceFile file = context.withCompanions(name, contract, inspection);
             ContractTrial trial = ContractTrial.of(
                     contract, file, FileDates.pinned(contract, file.name(), inspection, answers), rows);

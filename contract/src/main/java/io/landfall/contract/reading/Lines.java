@@ -12,6 +12,7 @@ import java.util.List;
  * @param body first line below the header
  * @param skipped the records of the body that are no rows, by their first lines, such as {@code 7,20-22}
  * @param groups of a sheet: for each level from the top, the line that names each group and its last line, such as {@code 4-9,10-12}
+ * @param continued those of the skipped records whose texts are added to the row above, in the same notation
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Lines(
@@ -20,7 +21,8 @@ public record Lines(
         long body,
         @JsonSetter(nulls = Nulls.AS_EMPTY) String skipped,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<LeftOut> leftOut,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> groups) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> groups,
+@JsonSetter(nulls = Nulls.AS_EMPTY) String continued) {
     /** For formats in which every record is a row. */
     public static final Lines NONE = new Lines(0, 0, 1, "", List.of());
 
@@ -32,6 +34,6 @@ public record Lines(
 
     /** Without groups. */
     public Lines(long header, int headerRows, long body, String skipped, List<LeftOut> leftOut) {
-        this(header, headerRows, body, skipped, leftOut, List.of());
+        this(header, headerRows, body, skipped, leftOut, List.of(), "");
     }
 }

@@ -49,7 +49,11 @@ public record Spelling(
         /** Dates are numbers of days, as spreadsheets count them. */
         SERIAL_DATES,
         /** The format begins with ISO 8601, in which the date cells of a sheet are passed on. */
-        ISO_CELLS
+        ISO_CELLS,
+/** Footnote marks beside a number are no part of it. */
+FOOTNOTES,
+/** Amounts name their side of an account, and debits are negative. */
+SIDES
     }
 
     /** A spelling that needs no decision on numbers and dates. */

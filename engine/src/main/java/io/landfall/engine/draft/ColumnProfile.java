@@ -6,6 +6,7 @@ import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.layout.spelling.NumberEvidence;
 import io.landfall.engine.layout.spelling.TimeEvidence;
 import io.landfall.engine.layout.spelling.TypedEvidence;
+import io.landfall.engine.value.NumberAffix;
 import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.WrittenNumber;
@@ -80,6 +81,7 @@ final class ColumnProfile {
     final BitSet lengths = new BitSet();
 
     final TypedEvidence cells = new TypedEvidence();
+final PastYears years = new PastYears();
 
     /** The number of its field, from 1. */
     int position;
@@ -192,7 +194,11 @@ final class ColumnProfile {
         if (!number.symbol().isEmpty()) {
             symbols.add(number.symbol());
         }
-        int digits = 0;
+        if (number.affix() == NumberAffix.FOOTNOTE) {
+count(Sign.DIGITS, value.scale() == 0);
+return;
+}
+int digits = 0;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (Character.isDigit(c)) {
@@ -222,6 +228,7 @@ final class ColumnProfile {
 
     private void addTime(WrittenTime time, String text) {
         times.add(time, text);
+time.date().ifPresent(years::add);
         count(time.date().isEmpty() ? Sign.CLOCK : time.clockPattern().isEmpty() ? Sign.DATE : Sign.TIMESTAMP, true);
         time.date()
                 .filter(date -> time.clockPattern().isEmpty()
@@ -276,6 +283,7 @@ final class ColumnProfile {
         unique &= later.unique;
         isHeldAsText &= later.isHeldAsText || later.count(Sign.VALUE) == 0;
         cells.add(later.cells);
+years.add(later.years);
         isCut |= !later.isComplete();
         if (times.examples().isEmpty()) {
             order = later.order;

@@ -50,6 +50,8 @@ final class ColumnTypes {
         }
         return column.count(Sign.NUMBER) >= enough
                         && column.count(Sign.BOUND) == 0
+&& !column.numbers.hasUnclearSides()
+&& !(column.numbers.isMostlyMarked() && !column.sizes().hasFractions)
                         && column.numbers.currencies().size() <= 1
                         && !isCode(column, values)
                 ? CellKind.NUMBER

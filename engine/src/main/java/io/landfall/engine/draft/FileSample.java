@@ -9,12 +9,14 @@ import io.landfall.engine.inspection.ZipContent;
 import io.landfall.engine.layout.GuessedSheets;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.CrossTable;
+import io.landfall.engine.layout.secondlook.UnreadValues;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.value.Periods;
 import io.landfall.engine.value.TotalLabel;
 import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
 import io.landfall.format.record.CellType;
+import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.UnreadableFileException;
@@ -39,7 +41,8 @@ final class FileSample {
     private final SampleSize size;
     private final boolean unpivots;
     private final List<Table> tables = new ArrayList<>();
-    private final List<Question> assumed = new ArrayList<>();
+    private final List<Row> firstRows = new ArrayList<>();
+private final List<Question> assumed = new ArrayList<>();
     private final List<DraftCompanion> companions;
     private final Optional<LocalDate> dateOfPath;
     private final String series;
@@ -183,6 +186,9 @@ final class FileSample {
         }
         Excerpt.Builder kept = new Excerpt.Builder(size.isAll() ? SampleSize.COMPARED.bytes() / 4 : Long.MAX_VALUE);
         opened.rows().read(row -> {
+if (tables.isEmpty() && firstRows.size() < UnreadValues.MAX_ROWS) {
+firstRows.add(row);
+}
             if (!row.misquoted() && row.extent() <= width) {
                 kept.add(row);
                 for (int field = 0; field < width && size.cells() > 0; field++) {
@@ -257,7 +263,12 @@ final class FileSample {
         return levels;
     }
 
-    /** The first table. */
+    /** Of the first table, with those that have too many fields. */
+List<Row> firstRows() {
+return firstRows;
+}
+
+/** The first table. */
     FoundTable found() {
         return tables.get(0).found();
     }

@@ -80,7 +80,8 @@ record FoundTable(
 
     /** The table of a sheet. */
     static Opened of(FileFormat format, Sheet sheet, SampleSize size, Decisions decisions) throws IOException {
-        SheetHead head = GuessedSheets.head(sheet, decisions);
+        List<SheetHead> blocks = GuessedSheets.blocks(sheet, decisions);
+SheetHead head = blocks.get(0);
         FoundTable table = framed(
                 format,
                 CsvDialect.DEFAULT,
@@ -91,8 +92,11 @@ record FoundTable(
         Excerpt read = size.isAll() ? NO_END : Excerpt.of(head.body(), size.bytes(), true);
         Grid body = size.isAll() ? head.body() : read.grid();
         Lines lines = TableFinder.lines(body, head.frame());
-        return new Opened(
-                table, TableFinder.without(body, lines), read, lines.groups().size());
+        Grid rows = TableFinder.without(body, lines);
+for (SheetHead block : blocks.subList(1, read.isWhole() ? blocks.size() : 1)) {
+rows = rows.followedBy(TableFinder.rows(block.body(), block.frame()));
+}
+return new Opened(table, rows, read, lines.groups().size());
     }
 
     /** The first rows of a text that begins with the {@linkplain #hasPlainHeader plain header} of another table; it needs no search. */

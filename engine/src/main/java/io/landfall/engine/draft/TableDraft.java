@@ -11,6 +11,7 @@ import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.secondlook.TitleUnit;
+import io.landfall.engine.layout.secondlook.UnreadValues;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.YearMonth;
@@ -46,7 +47,10 @@ final class TableDraft {
         if (first.dialect().delimiter() == ';' && columns.lacksDecimalSign()) {
             open.add(Question.Kind.DECIMAL.topic(""));
         }
-        DraftWriter writer = new DraftWriter(
+        if (DraftDoubts.staysOpen(files.get(0), questions)) {
+open.add(UnreadValues.TOPIC);
+}
+DraftWriter writer = new DraftWriter(
                 files.stream().map(file -> FileKind.of(file.name())).toList(),
                 first,
                 TitleUnit.usual(files.stream()
@@ -64,7 +68,7 @@ final class TableDraft {
                 ContractDraft.read(writer.write(dataset, title, drafts, columns.leftOut(), Optional.empty()));
         List<SeenFile> seen =
                 files.stream().map(file -> new SeenFile(file, columns, plain)).toList();
-        String yaml = writer.write(dataset, title, drafts, columns.leftOut(), monthColumn(plain, seen.get(0)));
+        String yaml = PastYears.declared(writer.write(dataset, title, drafts, columns.leftOut(), monthColumn(plain, seen.get(0))), drafts, columns, files.get(0));
         boolean isRecording = plain.report()
                 .filter(report -> report.form().startsWith("recording"))
                 .isPresent();

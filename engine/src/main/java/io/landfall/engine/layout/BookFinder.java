@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds the tables of a workbook. Below its header a sheet is judged by the rules for text, in {@link TableFinder}. */
 public final class BookFinder {
@@ -41,6 +42,9 @@ public final class BookFinder {
     private final Decisions decisions;
     private final ColumnNames names;
     private final Map<String, String> parameters = new HashMap<>();
+
+/** The further blocks of tables that go on to the right. */
+private final Map<Sheet, List<Table>> further = new HashMap<>();
 
     /** Finds those of one workbook. */
     public BookFinder(Terms terms) {
@@ -80,7 +84,7 @@ public final class BookFinder {
                 tables.remove(sheet);
             }
         }
-        return List.copyOf(tables.values());
+        return tables.entrySet().stream().flatMap(each -> Stream.concat(Stream.of(each.getValue()), further.getOrDefault(each.getKey(), List.of()).stream())).toList();
     }
 
     /** Asks about each sheet whose title names another unit than that of the contract, or else of the first sheet. */
@@ -122,7 +126,20 @@ public final class BookFinder {
         int[] known = new ColumnNames(whole.local(contract))
                 .matchWithPositions(whole.frame().names(), false);
         CrossTable.match(contract, whole.frame(), known);
-        SheetHead head = SideTables.settle(whole, field -> known[field] >= 0, decisions);
+        List<SheetHead> blocks = Doubts.of(terms).asks() ? SideBlocks.of(whole) : List.of();
+if (blocks.isEmpty() || IntStream.of(known).skip(blocks.get(0).columns().size()).anyMatch(column -> column >= 0)) {
+return table(entry, sheet, SideTables.settle(whole, field -> known[field] >= 0, decisions));
+}
+decisions.note(Message.of("printed.blocks").with("count", blocks.size()));
+List<Table> tables = new ArrayList<>();
+for (SheetHead block : blocks) {
+tables.add(table(entry, sheet, block));
+}
+further.put(sheet, tables.subList(1, tables.size()));
+return tables.get(0);
+}
+
+private Table table(int entry, Sheet sheet, SheetHead head) throws IOException {
         TitleParameters.add(parameters, head.parameters(), contract);
         Table table =
                 new TableFinder(new Terms(head.local(contract), decisions, terms.declared())).ofSheet(entry, head);

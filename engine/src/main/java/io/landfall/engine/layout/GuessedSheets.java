@@ -64,8 +64,10 @@ public final class GuessedSheets {
                 * (shape.names().isEmpty() ? 1 : 2);
     }
 
-    /** The first table of a sheet. */
-    public static SheetHead head(Sheet sheet, Decisions decisions) throws IOException {
-        return SideTables.settle(SheetHead.guess(sheet, decisions).settled(Set.of()), field -> false, decisions);
+    /** The first table of a sheet: one block, or several side by side. */
+public static List<SheetHead> blocks(Sheet sheet, Decisions decisions) throws IOException {
+        SheetHead whole = SheetHead.guess(sheet, decisions).settled(Set.of());
+List<SheetHead> blocks = SideBlocks.of(whole);
+return blocks.isEmpty() ? List.of(SideTables.settle(whole, field -> false, decisions)) : blocks;
     }
 }

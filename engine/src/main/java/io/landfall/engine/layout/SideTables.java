@@ -55,7 +55,7 @@ final class SideTables {
         return head;
     }
 
-    private static boolean isGap(SheetHead head, int left, int right) {
+    static boolean isGap(SheetHead head, int left, int right) {
         int before = head.columns().indexOf(right - 1);
         return right - left > 1
                 && (before < 0 || head.frame().shape().kinds().get(before) == CellKind.EMPTY)

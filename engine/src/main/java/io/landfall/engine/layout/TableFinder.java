@@ -28,6 +28,7 @@ import io.landfall.engine.layout.row.UnitRows;
 import io.landfall.engine.layout.secondlook.Doubts;
 import io.landfall.engine.layout.secondlook.SecondLook;
 import io.landfall.engine.layout.secondlook.TitleUnit;
+import io.landfall.engine.layout.secondlook.UnreadValues;
 import io.landfall.engine.layout.spelling.Spellings;
 import io.landfall.engine.layout.title.TitleColumns;
 import io.landfall.engine.value.TotalLabel;
@@ -194,7 +195,8 @@ public final class TableFinder {
         sorted.account().notes(declaredLines(frame)).forEach(decisions::note);
         sorted.total().filter(any -> !sampled).map(Findings::inWords).ifPresent(decisions::note);
         Lines lines = sorted.account().lines(frame);
-        RowLengths lengths = new RowLengths(frame, shape, columns.ofField(), contract.columns());
+        UnreadValues.check(without(records, lines), frame, columns.ofField(), terms);
+RowLengths lengths = new RowLengths(frame, shape, columns.ofField(), contract.columns());
         Spellings spellings = new Spellings(terms, columns.ofField(), frame.scope(), head.asDeclared());
         NewFields added = new NewFields(contract, frame.names(), columns.unknown());
         without(records, lines).read(row -> {

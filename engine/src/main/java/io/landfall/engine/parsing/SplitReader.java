@@ -76,7 +76,7 @@ public final class SplitReader implements BatchReader {
 
     private BatchReader asItCame(RangeContext context) throws IOException {
         RawCopy copy = context.file().raw().orElseThrow(NoSuchElementException::new);
-        if (context.isAsItLies()) {
+        if (context.isAsItLies() && !JoinedTexts.isNeededBy(context)) {
             long start = copy.offset() + context.range().start();
             return Unpivoted.of(
                     context,
@@ -93,7 +93,7 @@ public final class SplitReader implements BatchReader {
 
     /** Opens a range of a file that is read through its container. */
     static BatchReader open(RangeContext context, Container container, BatchPool pool) throws IOException {
-        return Unpivoted.of(context, pool, wide -> records(wide, container, pool));
+        return Unpivoted.of(context, pool, wide -> JoinedTexts.of(wide, container, () -> records(wide, container, pool)));
     }
 
     private static BatchReader records(RangeContext context, Container container, BatchPool pool) throws IOException {

@@ -178,7 +178,7 @@ public final class RowScreen {
             return Vocabulary.is(Meaning.YES, text) || Vocabulary.is(Meaning.NO, text);
         }
         return SpelledValue.isNumber(column.type())
-                ? WrittenNumber.of(text).isPresent()
+                ? (isLenient ? WrittenNumber.of(text) : WrittenNumber.plain(text)).isPresent()
                 : WrittenTime.of(text).isPresent() || SpelledValue.isSerial(text);
     }
 

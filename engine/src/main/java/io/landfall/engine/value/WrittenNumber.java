@@ -14,16 +14,27 @@ import java.util.regex.Pattern;
  * @param withComma its value if the decimal separator is a comma
  * @param symbol the currency or percent sign as written; empty if there is none
  */
-public record WrittenNumber(String withPoint, String withComma, String symbol) {
+public record WrittenNumber(String withPoint, String withComma, String symbol, NumberAffix affix) {
     private static final int MAX_LENGTH = 64;
     private static final String MINUS_SIGNS = "-−–";
     private static final Pattern NO_CENTS = Pattern.compile("^[.,][-–—]{1,2}");
     private static final Pattern EXPONENT = Pattern.compile("[eE][-+−]?\\d{1,3}");
 
-    /** Reads a text without spaces around it. */
+    /** Without an affix. */
+public WrittenNumber(String withPoint, String withComma, String symbol) {
+this(withPoint, withComma, symbol, NumberAffix.NONE);
+}
+
+/** Reads a text without spaces around it. */
     public static Optional<WrittenNumber> of(String text) {
+Optional<WrittenNumber> plain = plain(text);
+return plain.isPresent() ? plain : NumberAffix.number(text);
+}
+
+/** The same, unless it has an affix. */
+public static Optional<WrittenNumber> plain(String text) {
         if (!text.isEmpty() && text.charAt(text.length() - 1) >= '０' && text.charAt(text.length() - 1) <= '９') {
-            return of(Normalizer.normalize(text, Normalizer.Form.NFKC));
+            return plain(Normalizer.normalize(text, Normalizer.Form.NFKC));
         }
         int from = 0;
         int to = text.length() > MAX_LENGTH ? 0 : text.length();
@@ -91,7 +102,12 @@ public record WrittenNumber(String withPoint, String withComma, String symbol) {
         return Optional.of(new WrittenNumber(signed(withPoint, negative), signed(withComma, negative), sign));
     }
 
-    private static String signed(String value, boolean negative) {
+    WrittenNumber with(NumberAffix found) {
+boolean negative = found == NumberAffix.DEBIT;
+return new WrittenNumber(signed(withPoint, negative), signed(withComma, negative), symbol, found);
+}
+
+private static String signed(String value, boolean negative) {
         return negative && !value.isEmpty() ? "-" + value : value;
     }
 

@@ -26,7 +26,7 @@ public record WrittenTime(Optional<WrittenDate> date, long micros, Optional<Zone
     private static final Pattern WEEKDAY = Pattern.compile("(\\p{L}{2,11})\\.?,? ");
     private static final Pattern YEAR_WORD = Pattern.compile(" ?г(?:ода|\\.)?");
     private static final Pattern CLOCK = Pattern.compile(
-            "(?<gap>[T_:]|,? {1,2}(?:(?:at|um|в|-) )?|)(?<hour>\\d\\d?)(?<sign>[:.-]?)(?<minute>[0-5]\\d)"
+            "(?<gap>[T_:]|-(?=\\d\\d[:.-]?\\d\\d[:.-]?\\d\\d|\\d\\d[.-])|,? {1,2}(?:(?:at|um|в|-) )?|)(?<hour>\\d\\d?)(?<sign>[:.-]?)(?<minute>[0-5]\\d)"
                     + "(?:\\k<sign>(?<second>[0-5]\\d)(?<fraction>[.,]\\d+)?)?(?<half> ?[AaPp]\\.?[Mm]\\.?)?(?: Uhr)?"
                     + "(?<zone> ?(?:Z|(?:UTC|GMT)?(?<hours>[-+]\\d\\d?)(?::?(?<minutes>[0-5]\\d))?|UTC|GMT))?");
 

@@ -4,6 +4,7 @@ import io.landfall.format.record.CellType;
 import io.landfall.format.sheet.BookBuilder;
 import io.landfall.format.sheet.NumberStyle;
 import io.landfall.format.sheet.Sheet;
+import io.landfall.format.sheet.Superscripts;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.Queue;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
+import org.jsoup.nodes.TextNode;
 
 /** Puts the rows of tables on a sheet. Cells are texts without a type, unless Excel has added their number. */
 final class HtmlRows {
@@ -21,7 +23,9 @@ final class HtmlRows {
     private static final Pattern SPAN = Pattern.compile("[1-9][0-9]{0,5}");
     private static final Pattern PLAIN_NUMBER = Pattern.compile("-?(0|[1-9][\\d ,]*+)(\\.\\d+)?");
 
-    private final BookBuilder book;
+    private static final int MAX_NUMBER_LENGTH = 64;
+
+private final BookBuilder book;
 
     /** The cells that reach into later rows, and their columns. */
     private final Queue<Sheet.Merge> spans = new PriorityQueue<>(Comparator.comparingInt(Sheet.Merge::bottom));
@@ -100,7 +104,7 @@ final class HtmlRows {
     }
 
     private void value(Element cell) throws IOException {
-        String shown = cell.text();
+        String shown = text(cell);
         if (!cell.attr("x:num").isEmpty() && PLAIN_NUMBER.matcher(shown).matches()) {
             book.number(cell.attr("x:num"), NumberStyle.PLAIN);
         } else {
@@ -108,7 +112,26 @@ final class HtmlRows {
         }
     }
 
-    private static int span(Element cell, String name) {
+    private static String text(Element cell) {
+String text = cell.text();
+if (text.length() > MAX_NUMBER_LENGTH || cell.firstElementChild() == null) {
+return text;
+}
+BitSet raised = new BitSet();
+int end = 0;
+for (TextNode node : cell.nodeStream(TextNode.class).toList()) {
+String run = node.text().strip();
+int start = run.isEmpty() ? -1 : text.indexOf(run, end);
+if (start >= 0) {
+end = start + run.length();
+Node parent = node.parent();
+raised.set(start, end, parent instanceof Element around && around.closest("sup") != null);
+}
+}
+return Superscripts.shown(text, raised);
+}
+
+private static int span(Element cell, String name) {
         String span = cell.attr(name).strip();
         return SPAN.matcher(span).matches() ? Integer.parseInt(span) : 1;
     }

@@ -4,6 +4,7 @@ import io.landfall.format.record.CellType;
 import io.landfall.format.record.RecordLimits;
 import io.landfall.format.sheet.BookBuilder;
 import io.landfall.format.sheet.NumberStyle;
+import io.landfall.format.sheet.Superscripts;
 import io.landfall.format.sheet.TextStyle;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.xml.XmlPartReader;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -135,23 +137,29 @@ final class OdsSheets {
     /** The text of a cell, without its comments and drawings. */
     private Optional<String> paragraphs() throws IOException {
         StringBuilder text = new StringBuilder();
-        String between = "";
+        BitSet raised = new BitSet();
+String between = "";
         while (xml.next() && xml.isStart()) {
             if (xml.starts("p") || xml.starts("h")) {
-                paragraph(text.append(between));
+                paragraph(text.append(between), raised);
                 between = "\n";
             } else {
                 xml.text(0);
             }
         }
-        return between.isEmpty() ? Optional.empty() : Optional.of(text.toString());
+        return between.isEmpty() ? Optional.empty() : Optional.of(Superscripts.shown(text.toString(), raised));
     }
 
-    private void paragraph(StringBuilder text) throws IOException {
+    private void paragraph(StringBuilder text, BitSet raised) throws IOException {
+boolean isRaised = false;
         int depth = xml.depth();
         while (xml.depth() >= depth) {
-            xml.next(text, BookBuilder.MAX_CELL);
-            if (xml.starts("annotation")) {
+            int from = text.length();
+xml.next(text, BookBuilder.MAX_CELL);
+raised.set(from, text.length(), isRaised);
+if (xml.starts("span") || xml.ends("span")) {
+isRaised = xml.isStart() && styles.raises(attribute("style-name"));
+} else if (xml.starts("annotation")) {
                 xml.text(0);
             } else if (xml.starts("s")) {
                 text.append(" ".repeat(Math.min(BookBuilder.MAX_CELL + 1, xml.count("c", 1))));

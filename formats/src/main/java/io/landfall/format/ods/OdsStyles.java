@@ -26,17 +26,21 @@ final class OdsStyles {
     private final Map<String, String> formatOfStyle = new HashMap<>();
     private final Map<String, TextStyle> texts = new HashMap<>();
     private final Set<String> hidden = new HashSet<>();
-    private String current = "";
+    private final Set<String> raised = new HashSet<>();
+private String current = "";
 
     /** Looks at the current tag. */
     void see(XmlPartReader xml) throws IOException {
-        if (!xml.isStart() || formats.size() + formatOfStyle.size() + hidden.size() + texts.size() > MAX_STYLES) {
+        if (!xml.isStart() || formats.size() + formatOfStyle.size() + hidden.size() + texts.size() + raised.size() > MAX_STYLES) {
             return;
         }
         if (xml.name().endsWith("style")) {
             current = name(xml, "name");
         }
-        if (xml.starts("style")) {
+        if (xml.starts("text-properties") && name(xml, "text-position").matches("(super|[1-9]).*")) {
+raised.add(current);
+}
+if (xml.starts("style")) {
             String own = name(xml, "data-style-name");
             formatOfStyle.put(
                     current, own.isEmpty() ? formatOfStyle.getOrDefault(name(xml, "parent-style-name"), "") : own);
@@ -87,7 +91,11 @@ final class OdsStyles {
         return texts.getOrDefault(style, TextStyle.PLAIN);
     }
 
-    boolean hides(String style) {
+    boolean raises(String style) {
+return raised.contains(style);
+}
+
+boolean hides(String style) {
         return hidden.contains(style);
     }
 

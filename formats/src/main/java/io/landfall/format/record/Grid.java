@@ -15,7 +15,21 @@ public interface Grid {
     /** Passes on the records in order. Empty lines are no records. */
     void read(Taker taker) throws IOException;
 
-    /** The first rows, within limits of rows and cells. A hundred characters count as one more cell. */
+    /** Its records, and then those of another. */
+default Grid followedBy(Grid next) {
+return taker -> {
+boolean[] wanted = {true};
+read(row -> {
+wanted[0] = taker.take(row);
+return wanted[0];
+});
+if (wanted[0]) {
+next.read(taker);
+}
+};
+}
+
+/** The first rows, within limits of rows and cells. A hundred characters count as one more cell. */
     default List<Row> first(int maxRows, int maxCells) throws IOException {
         List<Row> rows = new ArrayList<>();
         long[] cells = {0};

@@ -1,9 +1,11 @@
 package io.landfall.format.xlsx;
 
 import io.landfall.format.sheet.SharedTexts;
+import io.landfall.format.sheet.Superscripts;
 import io.landfall.format.xml.XmlPartReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.BitSet;
 import java.util.regex.Pattern;
 
 /** Reads the shared strings of a workbook. */
@@ -43,21 +45,26 @@ final class SharedStrings {
      */
     static String text(XmlPartReader xml, String element) throws IOException {
         StringBuilder text = new StringBuilder();
+BitSet raised = new BitSet();
+boolean isRaised = false;
         while (!xml.ends(element)) {
             if (!xml.next()) {
                 throw new IOException("its XML ends in the middle");
             }
             if (xml.starts("rPh")) {
                 skip(xml, "rPh");
+} else if (xml.starts("r") || xml.starts("vertAlign")) {
+isRaised = xml.attribute("val").orElse("").equals("superscript");
             } else if (xml.starts("t")) {
                 String run = xml.text(SharedTexts.MAX_LENGTH).orElseThrow(SharedTexts::tooLong);
                 if (run.length() > SharedTexts.MAX_LENGTH - text.length()) {
                     throw SharedTexts.tooLong();
                 }
-                text.append(run);
+                raised.set(text.length(), text.length() + run.length(), isRaised);
+text.append(run);
             }
         }
-        return unescaped(text.toString());
+        return unescaped(Superscripts.shown(text.toString(), raised));
     }
 
     private static void skip(XmlPartReader xml, String element) throws IOException {

@@ -3,11 +3,13 @@ package io.landfall.format.xmlss;
 import io.landfall.format.record.CellType;
 import io.landfall.format.sheet.BookBuilder;
 import io.landfall.format.sheet.NumberStyle;
+import io.landfall.format.sheet.Superscripts;
 import io.landfall.format.xml.XmlPartReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -120,8 +122,13 @@ final class XmlSheets {
     private void data(NumberStyle shown) throws IOException {
         String type = xml.attribute("Type").orElse("");
         StringBuilder text = new StringBuilder();
+BitSet raised = new BitSet();
+boolean isRaised = false;
         for (int depth = xml.depth(); xml.depth() >= depth; ) {
-            xml.next(text, BookBuilder.MAX_CELL);
+            int from = text.length();
+xml.next(text, BookBuilder.MAX_CELL);
+raised.set(from, text.length(), isRaised);
+isRaised = xml.starts("Sup") || (isRaised && !xml.ends("Sup"));
         }
         if (text.length() > BookBuilder.MAX_CELL) {
             throw book.longCell();
@@ -143,7 +150,7 @@ final class XmlSheets {
             case "Boolean" ->
                 book.value(CellType.BOOLEAN, String.valueOf(value.equals("1") || value.equalsIgnoreCase("true")));
             case "Error" -> book.value(CellType.ERROR, value);
-            default -> book.value(CellType.TEXT, text.toString());
+            default -> book.value(CellType.TEXT, Superscripts.shown(text.toString(), raised));
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -30,7 +31,9 @@ public final class ColumnNames {
     /** Rows that are searched below a header with most of the names. */
     private static final int LOOK_AHEAD = 20;
 
-    private final DatasetContract contract;
+    private static final Pattern NUMBER = Pattern.compile("-?(?:0|[1-9]\\d*)(?:[.,]\\d{1,3})?");
+
+private final DatasetContract contract;
     private final UnaryOperator<String> renaming;
     private final Map<String, List<Integer>> declared = new HashMap<>();
     private final Map<String, List<Integer>> normalised = new HashMap<>();
@@ -50,13 +53,18 @@ public final class ColumnNames {
         for (int index : inFile) {
             Column column = columns.get(index);
             add(declared, HeaderKey.tidy(column.source()), index);
-            add(normalised, HeaderKey.of(column.source()), index);
-            contract.reading().aliasesOf(column).forEach(alias -> add(aliases, HeaderKey.of(alias), index));
+            add(normalised, key(column.source()), index);
+            contract.reading().aliasesOf(column).forEach(alias -> add(aliases, key(alias), index));
             column.unit().ifPresent(unit -> add(aliases, HeaderKey.of(column.source() + unit), index));
         }
     }
 
-    private static void add(Map<String, List<Integer>> names, String name, int column) {
+    /** The depths 1.5, 15 and -15 differ only in punctuation. */
+private String key(String name) {
+return Growth.isAllowedBy(contract) && NUMBER.matcher(name).matches() ? name.replace(',', '.') : HeaderKey.of(name);
+}
+
+private static void add(Map<String, List<Integer>> names, String name, int column) {
         names.computeIfAbsent(name, any -> new ArrayList<>()).add(column);
     }
 
@@ -68,7 +76,7 @@ public final class ColumnNames {
     /** For each name the index of its column, or -1. */
     public int[] match(List<String> header) {
         List<String> names = header.stream().map(renaming).toList();
-        List<String> keys = names.stream().map(HeaderKey::of).toList();
+        List<String> keys = names.stream().map(this::key).toList();
         int[] columnOfField = new int[names.size()];
         Arrays.fill(columnOfField, -1);
         BitSet taken = new BitSet();

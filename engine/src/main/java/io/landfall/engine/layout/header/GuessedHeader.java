@@ -60,7 +60,10 @@ public final class GuessedHeader {
                 && (bottom < 0 || rows.get(bottom).filled() < rows.get(data).filled())) {
             return stacked(data);
         }
-        if (bottom >= 0) {
+        if (data - 1 > bottom && NumberedHeader.namesAColumn(rows.get(data - 1), shape) && !UnitRows.isNumbering(rows.get(data - 1))) {
+return stacked(data - 1);
+}
+if (bottom >= 0) {
             return stacked(bottom);
         }
         if (data > 0

@@ -26,15 +26,28 @@ public final class LineAccount {
     private final Map<Kind, LeftOut> kinds = new EnumMap<>(Kind.class);
     private final Map<Kind, String> examples = new EnumMap<>(Kind.class);
     private final NavigableMap<Long, Long> skipped = new TreeMap<>();
-    private List<String> groups = List.of();
+    private final NavigableMap<Long, Long> continued = new TreeMap<>();
+private LeftOut joined = new LeftOut(Kind.FOOTER, 0, List.of());
+private List<String> groups = List.of();
 
     /** Leaves a record of the body out. */
-    void skip(Row row, Kind kind) throws UnreadableFileException {
+public void skip(Row row, Kind kind) throws UnreadableFileException {
         count(row, kind);
-        Map.Entry<Long, Long> run = skipped.floorEntry(row.line());
-        skipped.put(
+extend(skipped, row);
+}
+
+/** Makes a record a part of the row above. The ledger counts it among the remarks. */
+public void join(Row row) throws UnreadableFileException {
+joined = both(joined, new LeftOut(Kind.FOOTER, 1, List.of(row.line())));
+extend(skipped, row);
+extend(continued, row);
+}
+
+private static void extend(NavigableMap<Long, Long> runs, Row row) throws UnreadableFileException {
+Map.Entry<Long, Long> run = runs.floorEntry(row.line());
+runs.put(
                 run != null && run.getValue() == row.line() - 1 ? run.getKey() : Long.valueOf(row.line()), row.line());
-        if (skipped.size() > MAX_RUNS) {
+        if (runs.size() > MAX_RUNS) {
             throw new UnreadableFileException(
                     "too-many-remarks", Message.of("reading.many-remarks").with("max", MAX_RUNS));
         }
@@ -50,15 +63,19 @@ public final class LineAccount {
             kinds.merge(
                     lines.kind(),
                     lines,
-                    (one, other) -> new LeftOut(
+                    LineAccount::both);
+}
+}
+
+private static LeftOut both(LeftOut one, LeftOut other) {
+return new LeftOut(
                             one.kind(),
                             one.count() + other.count(),
                             Stream.concat(one.first().stream(), other.first().stream())
                                     .sorted()
                                     .limit(LeftOut.MAX_NAMED)
-                                    .toList()));
-        }
-    }
+                                    .toList());
+}
 
     /**
      * Counts what is above the body.
@@ -105,13 +122,16 @@ public final class LineAccount {
     }
 
     public Lines lines(Frame frame) {
-        return new Lines(
+        Map<Kind, LeftOut> all = new EnumMap<>(kinds);
+if (joined.count() > 0) {
+all.merge(joined.kind(), joined, LineAccount::both);
+}
+return new Lines(
                 frame.header().isEmpty() ? 0 : frame.firstLine(),
                 frame.header().size(),
                 frame.bodyLine(),
                 SkippedLines.notation(skipped),
-                List.copyOf(kinds.values()),
-                groups);
+                List.copyOf(all.values()), groups, SkippedLines.notation(continued));
     }
 
     /** A note for each kind, except those that the contract declares. */

@@ -12,6 +12,8 @@ import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.Totals;
 import io.landfall.engine.layout.secondlook.Figures.Line;
 import io.landfall.format.source.UnreadableFileException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Asks the questions of the second look. Under a contract that release 1.0 or 1.1 could read, each is only a warning. */
@@ -36,7 +38,14 @@ public record Doubts(Decisions decisions, boolean asks) {
         return confirms(new Question(Question.Kind.SECOND_TABLE, subject, frame.scope(), text, choices()));
     }
 
-    static List<Choice> choices() {
+    /** The same, if they are more likely rows. */
+boolean leavesOutRows(String subject, Frame frame, Message text) throws UnreadableFileException {
+List<Choice> choices = new ArrayList<>(choices());
+Collections.swap(choices, 0, 1);
+return confirms(new Question(Question.Kind.SECOND_TABLE, subject, frame.scope(), text, choices));
+}
+
+static List<Choice> choices() {
         return List.of(
                 new Choice(Totals.LEAVE_OUT, Message.of("look.leave-out")),
                 new Choice(Totals.KEEP, Message.of("look.keep")),

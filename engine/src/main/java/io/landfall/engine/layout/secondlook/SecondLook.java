@@ -53,9 +53,11 @@ public final class SecondLook {
     }
 
     /** Sorts the records below a header into rows and lines that are left out. */
-    public static BodyRows.Sorted sort(Grid body, Frame frame, RowShape shape, Doubts doubts, boolean sampled)
+    public static BodyRows.Sorted sort(Grid whole, Frame frame, RowShape shape, Doubts doubts, boolean sampled)
             throws IOException {
-        SecondLook look = new SecondLook(frame, shape, doubts);
+        PrintedLines printed = PrintedLines.settle(whole, frame, shape, doubts);
+Grid body = printed.without(whole);
+SecondLook look = new SecondLook(frame, shape, doubts);
         Decisions provisional = doubts.decisions().provisional();
         BodyRows.Sorted sorted = BodyRows.sort(
                 body,
@@ -74,7 +76,8 @@ public final class SecondLook {
                     sampled,
                     new BodyRows.Review(look.leftOut, row -> {}, row -> {}, doubts.asks()));
         }
-        sorted.account().groups(look.levels);
+        printed.addTo(sorted.account());
+sorted.account().groups(look.levels);
         return sorted;
     }
 
@@ -113,11 +116,7 @@ public final class SecondLook {
                 refuse("unsplit", Message.of("look.unsplit").with("text", Decisions.shown(unsplit.get())));
             }
         }
-        List<Line> last = block.find();
-        if (!last.isEmpty()
-                && doubts.leavesOut("block", frame, Message.of("look.block").with("lines", Doubts.named(last)))) {
-            leaveOut(last, LeftOut.Kind.FOOTER);
-        }
+        judgeLastLines();
         if (!isCut) {
             judgeGroups();
             judgeSums();
@@ -126,7 +125,19 @@ public final class SecondLook {
         }
     }
 
-    private void judgeGroups() throws UnreadableFileException {
+    private void judgeLastLines() throws UnreadableFileException {
+List<Line> last = block.find();
+List<Line> likely = block.likely(last, lines, isCut);
+List<Line> others = last.subList(0, last.size() - likely.size());
+if (!likely.isEmpty() && doubts.leavesOut("block", frame, Message.of("look.block").with("lines", Doubts.named(likely)))) {
+leaveOut(likely, LeftOut.Kind.FOOTER);
+}
+if (!others.isEmpty() && doubts.leavesOutRows("names", frame, Message.of("look.names").with("lines", Doubts.named(others)))) {
+leaveOut(others, LeftOut.Kind.FOOTER);
+}
+}
+
+private void judgeGroups() throws UnreadableFileException {
         lines.sort(Comparator.comparingLong(Line::number));
         GroupLines found = GroupLines.settle(lines, frame, doubts);
         levels = Group.notation(found.groups());

@@ -39,6 +39,7 @@ final class ColumnEvidence {
     private final Map<String, Integer> words = new TreeMap<>();
     private final Predicate<String> declared;
     private final boolean isLenient;
+private final boolean readsAffixes;
     private final boolean isOfTimes;
     private final boolean isExact;
     private String previous = "";
@@ -57,7 +58,8 @@ final class ColumnEvidence {
      * @param declared whether a text is a value, or a missing one, as the contract declares it
      * @param isLenient whether spaces around texts and undeclared words for missing values are dropped
      */
-    ColumnEvidence(Column column, Predicate<String> declared, boolean isLenient) {
+    ColumnEvidence(Column column, Predicate<String> declared, boolean isLenient, boolean readsAffixes) {
+this.readsAffixes = readsAffixes;
         this.column = column;
         this.declared = declared;
         this.isLenient = isLenient;
@@ -135,7 +137,7 @@ final class ColumnEvidence {
             return Vocabulary.is(Meaning.YES, text) || Vocabulary.is(Meaning.NO, text);
         }
         if (SpelledValue.isNumber(column.type())) {
-            Optional<WrittenNumber> number = WrittenNumber.of(text);
+            Optional<WrittenNumber> number = readsAffixes ? WrittenNumber.of(text) : WrittenNumber.plain(text);
             number.ifPresent(found -> numbers.add(found, text));
             number.filter(any -> isExact && !isDeclared).ifPresent(wider::add);
             return number.isPresent();

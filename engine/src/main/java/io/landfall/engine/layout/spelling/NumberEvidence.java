@@ -1,7 +1,9 @@
 package io.landfall.engine.layout.spelling;
 
+import io.landfall.engine.value.NumberAffix;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.WrittenNumber;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -9,14 +11,21 @@ import java.util.TreeMap;
 /** What the numbers of a column show of their spelling. */
 public final class NumberEvidence {
     private final Map<String, Long> currencies = new TreeMap<>();
-    private long points;
+    private final Map<NumberAffix, Long> affixes = new HashMap<>();
+private long plain;
+private long points;
     private long commas;
     private String ambiguous = "";
     private String percent = "";
 
     /** Adds a number with its text. */
     public void add(WrittenNumber number, String text) {
-        points += number.withComma().isEmpty() ? 1 : 0;
+        if (number.affix() != NumberAffix.NONE) {
+affixes.merge(number.affix(), 1L, Long::sum);
+} else if (plain > 0 || number.value(".").orElseThrow().signum() != 0) {
+plain++;
+}
+points += number.withComma().isEmpty() ? 1 : 0;
         commas += number.withPoint().isEmpty() ? 1 : 0;
         if (ambiguous.isEmpty() && number.isAmbiguous()) {
             ambiguous = text;
@@ -38,7 +47,21 @@ public final class NumberEvidence {
         return points > 10 * commas ? "." : commas > 10 * points ? "," : "";
     }
 
-    /** Whether both separators are common. */
+    boolean has(NumberAffix affix) {
+return affixes.containsKey(affix);
+}
+
+/** Beside credits, an amount without a side may be of either. */
+public boolean hasUnclearSides() {
+return plain > 0 && has(NumberAffix.CREDIT);
+}
+
+/** Marks on nearly all numbers are no footnotes, but a part of the values, as the stars of hotels are. */
+public boolean isMostlyMarked() {
+return affixes.getOrDefault(NumberAffix.FOOTNOTE, 0L) > 3 * plain;
+}
+
+/** Whether both separators are common. */
     boolean isMixed() {
         return points + commas > 0 && decimal().isEmpty();
     }

@@ -17,6 +17,7 @@ import io.landfall.contract.reading.Spelling.Trait;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.value.NumberAffix;
 import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.TimeTypes;
 import io.landfall.engine.value.Vocabulary;
@@ -67,7 +68,7 @@ public final class Spellings {
             Column column = contract.columns().get(columnOfField[read[i]]);
             ofRead[i] = fields.computeIfAbsent(
                     columnOfField[read[i]],
-                    any -> new ColumnEvidence(column, terms.declared().apply(column), !decisions.neverWaits()));
+                    any -> new ColumnEvidence(column, terms.declared().apply(column), !decisions.neverWaits(), Growth.isAllowedBy(contract)));
         }
     }
 
@@ -154,7 +155,7 @@ public final class Spellings {
             return Optional.empty();
         }
 
-        List<Trait> traits = new ArrayList<>();
+        List<Trait> traits = affixes(evidence);
         if (hasPercentCells || !numbers.percent().isEmpty()) {
             traits.add(percent(evidence));
         }
@@ -170,7 +171,22 @@ public final class Spellings {
                 traits));
     }
 
-    /** Amounts in different currencies must not be added up. */
+    private List<Trait> affixes(ColumnEvidence evidence) {
+NumberEvidence numbers = evidence.numbers;
+String column = Decisions.shown(evidence.column.source());
+List<Trait> traits = new ArrayList<>();
+if (numbers.has(NumberAffix.FOOTNOTE)) {
+traits.add(Trait.FOOTNOTES);
+decisions.note(Message.of("printed.footnotes").with("column", column));
+}
+if (numbers.has(NumberAffix.CREDIT) ? !numbers.hasUnclearSides() && !evidence.cells.has(CellType.NUMBER) : numbers.has(NumberAffix.DEBIT)) {
+traits.add(Trait.SIDES);
+decisions.note(Message.of("printed.sides").with("column", column));
+}
+return traits;
+}
+
+/** Amounts in different currencies must not be added up. */
     private String currency(Column column, List<String> found) throws UnreadableFileException {
         String unit = Vocabulary.currency(column.unit().orElse(""));
         String currency = unit.isEmpty() && !found.isEmpty() ? found.get(0) : unit;

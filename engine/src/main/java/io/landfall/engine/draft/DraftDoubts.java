@@ -1,0 +1,43 @@
+package io.landfall.engine.draft;
+
+import io.landfall.contract.message.Message;
+import io.landfall.engine.draft.ColumnProfile.Sign;
+import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.secondlook.UnreadValues;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The second look of a draft at its first file; see {@link UnreadValues}. */
+final class DraftDoubts {
+    private DraftDoubts() {}
+
+    /** Asks if there is a doubt. Returns whether files with the same doubt shall wait. */
+    static boolean staysOpen(FileSample file, Questions questions) {
+        FileSample.Table table = file.tables().get(0);
+        List<ColumnProfile> columns = table.columns();
+        if (!table.found().isGrid() || !columns.stream().map(column -> column.field).toList()
+                .equals(IntStream.range(0, table.found().names().size()).boxed().toList())) {
+            return false;
+        }
+        Optional<UnreadValues.Sign> sign = new UnreadValues(table.found().names(), columns.stream().map(DraftDoubts::kind).toList(),
+                        (field, text) -> columns.get(field).missingWords.contains(text))
+                .among(file.firstRows());
+        if (sign.isEmpty()) {
+            return false;
+        }
+        Message wait = Message.of("look.wait");
+        Message keep = Message.of("look.as-it-is");
+        List<Message> answers = sign.get().isUsable() ? List.of(keep, wait) : List.of(wait, keep);
+        return answers.get(questions.choose(sign.get().text(), answers, 0)).equals(wait) || !questions.isAnswered();
+    }
+
+    /** Codes, bounds and amounts in several currencies are understood, and are text on purpose. */
+    private static CellKind kind(ColumnProfile column) {
+        CellKind kind = ColumnTypes.kind(column);
+        long understood = Stream.of(Sign.NUMBER, Sign.BOUND, Sign.DOTTED, Sign.MISSING_WORD).mapToLong(column::count).sum();
+        return kind == CellKind.TEXT && 10 * understood >= 9 * column.count(Sign.VALUE) && !column.numbers.hasUnclearSides()
+                ? CellKind.EMPTY : kind;
+    }
+}

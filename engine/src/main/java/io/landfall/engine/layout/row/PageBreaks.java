@@ -1,0 +1,183 @@
+package io.landfall.engine.layout.row;
+
+import io.landfall.contract.reading.LeftOut.Kind;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds what stands between the pages of a printed table. One word proves nothing, since an item may be called "Sheet 3". So the lines
+ * between two rows are a page break only if they show two signs of one, or count the pages.
+ */
+public final class PageBreaks {
+    /** The first page ends within so many records. */
+    private static final int FIRST_PAGE = 200;
+
+    private static final int MAX_BREAK = 40;
+    private static final int MAX_LENGTH = 400;
+    private static final int MAX_LINES = 200_000;
+    private static final Pattern NUMBER = Pattern.compile("(?iu)(?<!\\p{L})(?:" + String.join("|", new TreeSet<>(Vocabulary.of(Meaning.PAGE)))
+            + ")[.:]?\\s*(?:№|no\\.?)?\\s*\\d{1,4}(?<count>\\s*(?:/|of|из|von)\\s*\\d{1,4})?(?![\\d.,])|^[-–] \\d{1,4} [-–]$");
+
+    private final RowShape shape;
+    private final Set<String> headers;
+    private final Set<String> titles;
+    private final List<List<Seen>> runs = new ArrayList<>();
+    private final List<Seen> run = new ArrayList<>();
+    private int held;
+
+    private enum Role {
+        COUNTED_PAGE, PAGE, CARRIED, HEADER, TITLE, RULE, TOTAL, TEXT, DATA
+    }
+
+    private record Seen(Row row, Role role) {}
+
+    /** A line that is no row. */
+    public record Found(Row row, Kind kind) {}
+
+    private PageBreaks(Frame frame, RowShape shape) {
+        this.shape = shape;
+        this.headers = Stream.concat(frame.header().stream(), frame.units().stream()).map(row -> HeaderKey.of(text(row))).collect(Collectors.toSet());
+        this.titles = frame.titles().stream().map(row -> Vocabulary.wordsOf(text(row))).collect(Collectors.toSet());
+    }
+
+    /** The lines in their order; none if the table has no pages. */
+    public static List<Found> find(Grid body, Frame frame, RowShape shape) throws IOException {
+        if (!shape.hasTypes() || shape.used() < 2 || body.first(FIRST_PAGE, MAX_LINES).stream().allMatch(shape::hasValue)) {
+            return List.of();
+        }
+        PageBreaks pages = new PageBreaks(frame, shape);
+        long[] seen = {0};
+        body.read(row -> {
+            pages.take(row);
+            return pages.held < MAX_LINES && (++seen[0] < FIRST_PAGE || pages.held > 0);
+        });
+        if (pages.held == 0) {
+            return List.of();
+        }
+        pages.runs.add(pages.run);
+        return pages.found();
+    }
+
+    /** Whether a line has the number of its page. */
+    public static boolean hasPageNumber(String line) {
+        return line.length() <= MAX_LENGTH && NUMBER.matcher(line.strip()).find();
+    }
+
+    private static String text(Row row) {
+        return String.join(" ", row.texts());
+    }
+
+    private void take(Row row) {
+        Role role = role(row);
+        if (role != Role.DATA) {
+            if (run.size() < MAX_BREAK) {
+                run.add(new Seen(row, role));
+            }
+            return;
+        }
+        boolean isBreak = !run.isEmpty() && isBreak();
+        // The first page may begin with a sum that is brought forward.
+        if (isBreak || runs.isEmpty()) {
+            runs.add(List.copyOf(run));
+            held += isBreak ? run.size() : 0;
+        }
+        run.clear();
+    }
+
+    private Role role(Row row) {
+        if (row.misquoted() || (row.filled() >= shape.used() && shape.used() > 3 && shape.hasValue(row) && !UnitRows.isNumbering(row)) || row.length() > MAX_LENGTH) {
+            return Role.DATA;
+        }
+        if (row.filled() == 0 || Remarks.isSeparator(row)) {
+            return Role.RULE;
+        }
+        String text = text(row);
+        RowShape.Fit fit = shape.fit(row);
+        if (headers.contains(HeaderKey.of(text))) {
+            return Role.HEADER;
+        }
+        if (isCarried(row, text)) {
+            return Role.CARRIED;
+        }
+        if (fit.isData() && !shape.numbers(row).isEmpty() && !NUMBER.matcher(text).matches()) {
+            return Totals.labelField(row) >= 0 ? Role.TOTAL : Role.DATA;
+        }
+        Matcher page = NUMBER.matcher(text);
+        if (page.find()) {
+            return page.group("count") != null || fit.bad() > 0 ? Role.COUNTED_PAGE : Role.PAGE;
+        }
+        if (Vocabulary.starts(Meaning.CONTINUED, text) && fit.good() == 0) {
+            return Role.PAGE;
+        }
+        if (text.chars().anyMatch(Character::isLetter) && titles.contains(Vocabulary.wordsOf(text))) {
+            return Role.TITLE;
+        }
+        // A line of aligned text that does not keep to its columns is a damaged row.
+        return fit.good() > 0 || (Character.isDigit(text.charAt(0)) && Character.isDigit(text.charAt(text.length() - 1))) ? Role.DATA : Role.TEXT;
+    }
+
+    /** In several languages the word also names a transfer, which has a date. */
+    private static boolean isCarried(Row row, String text) {
+        if (!Vocabulary.occursIn(Meaning.CARRIED, text)) {
+            return false;
+        }
+        List<CellKind> kinds = row.texts().stream().map(CellKind::of).toList();
+        boolean isIdentified = kinds.contains(CellKind.TIME) || (kinds.get(0) == CellKind.NUMBER && !row.isBlank(0));
+        String words = Vocabulary.wordsOf(text);
+        return Collections.frequency(kinds, CellKind.TEXT) == 1
+                && (!isIdentified || (words.contains(" ") && Vocabulary.of(Meaning.BALANCE).contains(words)));
+    }
+
+    private boolean isBreak() {
+        Set<Role> signs = run.stream().map(Seen::role).filter(role -> role.compareTo(Role.TITLE) <= 0).collect(Collectors.toCollection(HashSet::new));
+        if (run.stream().anyMatch(seen -> seen.row().size() > 0 && seen.row().cells().get(0).startsWith("\f"))) {
+            signs.add(Role.PAGE);
+        }
+        List<Map<Integer, String>> carried = run.stream().filter(seen -> seen.role() == Role.CARRIED).map(seen -> Map.copyOf(shape.numbers(seen.row()))).toList();
+        return signs.contains(Role.COUNTED_PAGE) || (carried.size() == 2 && carried.get(0).equals(carried.get(1)))
+                || (signs.size() > 1 && (signs.contains(Role.PAGE) || signs.contains(Role.CARRIED)));
+    }
+
+    private List<Found> found() {
+        Map<String, Long> uses = runs.stream().flatMap(lines -> lines.stream().map(seen -> text(seen.row())).distinct())
+                .collect(Collectors.groupingBy(text -> text, Collectors.counting()));
+        List<Found> found = new ArrayList<>();
+        for (List<Seen> lines : runs) {
+            IntSummaryStatistics signs = IntStream.range(0, lines.size()).filter(at -> lines.get(at).role().compareTo(Role.TITLE) <= 0).summaryStatistics();
+            for (int at = 0; at <= signs.getMax(); at++) {
+                Seen seen = lines.get(at);
+                // A text at either end may belong to a row, or name a group.
+                boolean isOfPage = at >= signs.getMin() || (uses.getOrDefault(text(seen.row()), 0L) > 1 && !Remarks.couldBeData(seen.row(), shape));
+                if (isOfPage && seen.role() != Role.TOTAL) {
+                    found.add(new Found(seen.row(), kind(seen)));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static Kind kind(Seen seen) {
+        return switch (seen.role()) {
+            case HEADER, TITLE -> Kind.REPEATED_HEADER;
+            case CARRIED, TOTAL -> Kind.SUBTOTAL;
+            case RULE -> seen.row().filled() == 0 ? Kind.BLANK : Kind.SEPARATOR;
+            case COUNTED_PAGE, PAGE, TEXT, DATA -> Kind.FOOTER;
+        };
+    }
+}

@@ -1,0 +1,68 @@
+package io.landfall.engine.layout.secondlook;
+
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.LeftOut;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.LineAccount;
+import io.landfall.engine.layout.row.PageBreaks;
+import io.landfall.engine.layout.row.RowShape;
+import io.landfall.engine.layout.row.Totals;
+import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The lines that a table has only to fit on paper. The other rules see its body without them. */
+final class PrintedLines {
+    private final Set<Long> lines = new HashSet<>();
+    private List<PageBreaks.Found> breaks = List.of();
+    private List<Row> continued = List.of();
+
+    private PrintedLines() {}
+
+    static PrintedLines settle(Grid body, Frame frame, RowShape shape, Doubts doubts) throws IOException {
+        PrintedLines printed = new PrintedLines();
+        List<PageBreaks.Found> breaks = PageBreaks.find(body, frame, shape);
+        List<Row> between = breaks.stream().map(PageBreaks.Found::row).toList();
+        if (!breaks.isEmpty() && (doubts.asks() || doubts.leavesOut("pages", frame, Message.of("printed.pages").with("lines", named(between))))) {
+            printed.breaks = breaks;
+            between.forEach(row -> printed.lines.add(row.line()));
+        }
+        List<Row> continued = ContinuedLines.find(printed.without(body), frame, shape, printed.lines);
+        if (!continued.isEmpty() && doubts.confirms(question(continued, frame))) {
+            printed.continued = continued;
+            continued.forEach(row -> printed.lines.add(row.line()));
+        }
+        return printed;
+    }
+
+    private static Question question(List<Row> continued, Frame frame) {
+        return new Question(Question.Kind.SECOND_TABLE, "continued", frame.scope(),
+                Message.of("printed.continued").with("text", Decisions.shown(continued.get(0).texts().get(0))).with("lines", named(continued)),
+                List.of(new Choice("join", Message.of("printed.continued.join")), new Choice(Totals.KEEP, Message.of("look.keep")), Decisions.refusal()));
+    }
+
+    private static Message named(List<Row> rows) {
+        return Phrases.some(rows.stream().limit(LeftOut.MAX_NAMED).map(Row::line).toList(), rows.size());
+    }
+
+    Grid without(Grid body) {
+        return lines.isEmpty() ? body : taker -> body.read(row -> lines.contains(row.line()) || taker.take(row));
+    }
+
+    void addTo(LineAccount account) throws UnreadableFileException {
+        for (PageBreaks.Found line : breaks) {
+            account.skip(line.row(), line.kind());
+        }
+        for (Row row : continued) {
+            account.join(row);
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package io.landfall.engine.layout.secondlook;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.decision.Terms;
+import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds signs that a draft has not understood its own file. They stay in {@code landfall.open}, and only then are files examined for
+ * them: a contract that a person has confirmed may well have only texts, or reject many rows.
+ *
+ * @param kinds of each field; EMPTY for those that are not to be examined
+ * @param isDeclared whether the contract reads a text in a field, such as a word for a missing number
+ */
+public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate<Integer, String> isDeclared) {
+    /** In {@code landfall.open}. */
+    public static final String TOPIC = "types";
+
+    /** The first rows, which are examined. */
+    public static final int MAX_ROWS = 300;
+
+    private static final int MIN_ROWS = 3;
+    private static final int MAX_LENGTH = 400;
+    private static final Pattern AMOUNT = Pattern.compile("(?<![\\d.,])\\d{1,9}(?:[., ]\\d{3})*[.,]\\d\\d(?![.,]?\\d)");
+    private static final Pattern DATE = Pattern.compile("\\b\\d{1,4}([-./])\\d\\d\\1\\d{2,4}\\b");
+    private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,3}");
+    private static final Pattern MONEY = Pattern.compile("\\D{0,5}" + AMOUNT.pattern() + "\\D{0,5}");
+    private static final Pattern TIME = Pattern.compile("(?=.*(?:19|20)\\d\\d)(?!.*\\d{4}.*\\d{4})(?:\\d{1,4}\\D{1,2}){2,6}\\d{1,4}\\D?");
+
+    /**
+     * A sign.
+     *
+     * @param isUsable whether the rows that would be stored are of use
+     */
+    public record Sign(String subject, Message text, boolean isUsable) {}
+
+    /** Asks about the rows of a file, if its contract has left that open. */
+    public static void check(Grid rows, Frame frame, int[] columnOfField, Terms terms) throws IOException {
+        if (!terms.contract().reading().open().contains(TOPIC)) {
+            return;
+        }
+        List<Column> columns = terms.contract().columns();
+        List<Predicate<String>> declared = columns.stream().map(terms.declared()).toList();
+        List<CellKind> kinds = IntStream.of(columnOfField)
+                .mapToObj(column -> column < 0 ? CellKind.EMPTY : CellKind.of(columns.get(column).type()))
+                .toList();
+        Optional<Sign> found = new UnreadValues(frame.names(), kinds, (field, text) -> declared.get(columnOfField[field]).test(text))
+                .among(rows.first(MAX_ROWS, Integer.MAX_VALUE));
+        if (found.isPresent()) {
+            Sign sign = found.get();
+            Choice keep = new Choice(Totals.KEEP, Message.of("look.as-it-is"));
+            Doubts.of(terms).confirms(new Question(Question.Kind.SECOND_TABLE, sign.subject(), frame.scope(), sign.text(),
+                    sign.isUsable() ? List.of(keep, Decisions.refusal()) : List.of(Decisions.refusal(), keep)));
+        }
+    }
+
+    /** The most serious sign. */
+    public Optional<Sign> among(List<Row> rows) {
+        return rejects(rows).or(() -> spelling(rows)).or(() -> onlyText(rows));
+    }
+
+    private Optional<Sign> rejects(List<Row> rows) {
+        List<Row> misfits = rows.stream().filter(this::isMisfit).toList();
+        return misfits.size() < MIN_ROWS || 5 * misfits.size() < rows.size()
+                ? Optional.empty()
+                : Optional.of(new Sign("rejects",
+                        Message.of("look.rejects").with("count", misfits.size()).with("rows", rows.size()).with("line", misfits.get(0).line()),
+                        2 * misfits.size() < rows.size()));
+    }
+
+    private boolean isMisfit(Row row) {
+        return row.misquoted() || row.extent() > kinds.size()
+                || IntStream.range(0, kinds.size()).anyMatch(field -> kinds.get(field).isTyped()
+                        && CellKind.of(row, field) == CellKind.TEXT && !isDeclared.test(field, row.text(field)));
+    }
+
+    private Optional<Sign> onlyText(List<Row> rows) {
+        if (kinds.stream().anyMatch(CellKind::isTyped)) {
+            return Optional.empty();
+        }
+        int[] fields = texts();
+        List<Row> found = rows.stream().filter(row -> hasValues(row, fields)).toList();
+        return found.size() < MIN_ROWS || 10 * found.size() < rows.size()
+                ? Optional.empty()
+                : Optional.of(new Sign("text",
+                        Message.of("look.only-text").with("text", Decisions.shown(String.join(" ", found.get(0).texts()))).with("line", found.get(0).line()),
+                        false));
+    }
+
+    private int[] texts() {
+        return IntStream.range(0, kinds.size())
+                .filter(field -> kinds.get(field) == CellKind.TEXT
+                        && Stream.of(Meaning.CODE, Meaning.DOTTED_CODE, Meaning.ITEM, Meaning.KEY).noneMatch(code -> Vocabulary.occursIn(code, names.get(field))))
+                .toArray();
+    }
+
+    /** A single whole number is often a code, or the number of a house. */
+    private static boolean hasValues(Row row, int[] fields) {
+        return IntStream.of(fields).mapToObj(row::text).anyMatch(UnreadValues::isValue)
+                || IntStream.of(fields).mapToObj(row::text).filter(COUNT.asMatchPredicate()).count() > 1;
+    }
+
+    private static boolean isValue(String text) {
+        return switch (CellKind.of(text)) {
+            case TIME -> true;
+            case NUMBER -> text.contains(".") || text.contains(",");
+            case TEXT -> text.length() <= MAX_LENGTH && DATE.matcher(text).find() && AMOUNT.matcher(text).find();
+            case EMPTY -> false;
+        };
+    }
+
+    private Optional<Sign> spelling(List<Row> rows) {
+        for (int field : texts()) {
+            boolean isMoney = Vocabulary.occursIn(Meaning.MONEY, names.get(field));
+            if (!isMoney && !Vocabulary.occursIn(Meaning.TIME, names.get(field))) {
+                continue;
+            }
+            List<Row> filled = rows.stream().filter(row -> !row.isBlank(field)).toList();
+            if (filled.size() >= MIN_ROWS && filled.stream().map(row -> row.text(field))
+                    .allMatch(text -> text.length() <= MAX_LENGTH && (isMoney ? MONEY : TIME).matcher(text).matches())) {
+                return Optional.of(new Sign("spelling",
+                        Message.of("look.spelling").with("column", Decisions.shown(names.get(field))).with("text", Decisions.shown(filled.get(0).text(field))).with("line", filled.get(0).line()),
+                        true));
+            }
+        }
+        return Optional.empty();
+    }
+}
