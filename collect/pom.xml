@@ -20,6 +20,13 @@
     <dependency>
       <groupId>io.landfall</groupId>
       <artifactId>landfall-formats</artifactId>
+      <exclusions>
+        <!-- The collector decodes no workbooks. -->
+        <exclusion>
+          <groupId>org.apache.poi</groupId>
+          <artifactId>poi-ooxml</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.avro</groupId>

@@ -111,11 +111,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.apache.poi</groupId>
-      <artifactId>poi-ooxml</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <scope>test</scope>
@@ -190,9 +185,19 @@
                   <exclude>io.airlift:*</exclude>
                   <exclude>commons-pool:*</exclude>
                   <exclude>javax.annotation:*</exclude>
+                  <!-- Of poi-ooxml, the job needs only the parser of binary workbooks. -->
+                  <exclude>org.apache.poi:poi-ooxml-lite</exclude>
+                  <exclude>org.apache.xmlbeans:*</exclude>
+                  <exclude>com.github.virtuald:curvesapi</exclude>
                 </excludes>
               </artifactSet>
               <filters>
+                <filter>
+                  <artifact>org.apache.poi:poi-ooxml</artifact>
+                  <includes>
+                    <include>org/apache/poi/xssf/binary/XSSFBParse*</include>
+                  </includes>
+                </filter>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>

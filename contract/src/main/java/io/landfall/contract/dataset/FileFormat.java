@@ -14,9 +14,9 @@ public enum FileFormat {
     PARQUET("Parquet", "parquet", false),
     /** Apache Avro object container. */
     AVRO("Avro", "avro", false),
-    /** An Office Open XML workbook. */
+    /** An Office Open XML workbook, also a binary one. */
     XLSX("XLSX", "xlsx", false),
-    /** A workbook of Excel 97 to 2003. */
+    /** A workbook of Excel 5 to 2003. */
     XLS("XLS", "xls", false),
     /** An OpenDocument spreadsheet. */
     ODS("ODS", "ods", false),

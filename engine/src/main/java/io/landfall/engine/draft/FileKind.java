@@ -31,7 +31,7 @@ public record FileKind(String stem, String extension, String packing) {
     private static final Pattern WORD = Pattern.compile("(?<=[-_ .(])(\\p{L}+|\\d)|\\d{4}");
 
     private static final List<String> TABLES =
-            List.of("csv", "xlsx", "xlsm", "xls", "ods", "html", "htm", "xml", "dbf");
+            List.of("csv", "xlsx", "xlsm", "xlsb", "xls", "ods", "html", "htm", "xml", "dbf");
 
     static FileKind of(String path) {
         String last = path.substring(path.lastIndexOf('/') + 1);

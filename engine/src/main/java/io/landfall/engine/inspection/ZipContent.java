@@ -29,7 +29,7 @@ public final class ZipContent {
     private static final Pattern TABLE_ENDING = Pattern.compile(Stream.of(FileFormat.values())
             .filter(format -> format != FileFormat.HTML)
             .map(FileFormat::ending)
-            .collect(Collectors.joining("|", "(?is).*\\.(", "|xlsm|tsv|tab|dat|ndjson)")));
+            .collect(Collectors.joining("|", "(?is).*\\.(", "|xlsm|xlsb|tsv|tab|dat|ndjson)")));
 
     private final DatasetContract contract;
     private final List<EntryCompanion> companions = new ArrayList<>();

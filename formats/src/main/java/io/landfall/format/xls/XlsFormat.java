@@ -16,7 +16,7 @@ import org.apache.poi.EncryptedDocumentException;
 import org.apache.poi.poifs.filesystem.DirectoryNode;
 import org.apache.poi.poifs.filesystem.POIFSFileSystem;
 
-/** Workbooks of Excel 97 to 2003 (BIFF8), read by Apache POI record by record. */
+/** Workbooks of Excel 5 to 2003 (BIFF5 and BIFF8), read by Apache POI record by record. */
 public final class XlsFormat implements BookFormat {
 
     /** POI holds the file in memory. */
@@ -53,8 +53,9 @@ public final class XlsFormat implements BookFormat {
             if (!root.hasEntryCaseInsensitive(name)) {
                 throw new UnreadableFileException("no-sheet", Message.of("sheet.other-document"));
             }
-            try (InputStream records = root.createDocumentInputStream(root.getEntryCaseInsensitive(name))) {
-                new XlsRecords(book).read(records);
+            try (InputStream texts = root.createDocumentInputStream(root.getEntryCaseInsensitive(name));
+InputStream records = root.createDocumentInputStream(root.getEntryCaseInsensitive(name))) {
+                new XlsRecords(book, OldCharset.of(texts)).read(records);
             }
         } catch (EncryptedDocumentException e) {
             throw (IOException) BookFormat.password().initCause(e);

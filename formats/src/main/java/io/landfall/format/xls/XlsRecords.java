@@ -11,6 +11,7 @@ import io.landfall.format.source.UnreadableFileException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.TreeMap;
@@ -68,7 +70,7 @@ final class XlsRecords {
     private static final int BIFF8 = 0x600;
 
     /** A label with runs of formatting, which POI does not know. */
-    private static final short RICH_LABEL = 0xD6;
+    static final short RICH_LABEL = 0xD6;
 
     /** Some writers go column by column, so cells wait to be sorted. */
     private static final int MAX_WAITING = 300_000;
@@ -77,6 +79,10 @@ final class XlsRecords {
     private static final int BOLD_WEIGHT = 600;
 
     private final BookBuilder book;
+
+    /** Only workbooks of Excel 5 and 95 have one. */
+    private final Optional<Charset> oldCharset;
+
     private final Queue<BoundSheetRecord> sheets =
             new PriorityQueue<>(Comparator.comparingInt(BoundSheetRecord::getPositionOfBof));
     private final Map<Integer, NumberStyle> formats = new HashMap<>();
@@ -100,7 +106,8 @@ final class XlsRecords {
     /** A cell, with the text that its formula has stored. */
     private record Cell(CellValueRecordInterface value, String result) {}
 
-    XlsRecords(BookBuilder book) {
+    XlsRecords(BookBuilder book, Optional<Charset> oldCharset) {
+        this.oldCharset = oldCharset;
         this.book = book;
     }
 
@@ -114,7 +121,7 @@ final class XlsRecords {
             if (in.getSid() == FilePassRecord.sid) {
                 in = decrypted(workbook, new FilePassRecord(in).getEncryptionInfo(), offset);
             } else {
-                parse(in);
+                parse(oldCharset.isPresent() ? OldRecords.upgraded(in, oldCharset.get()) : in);
                 in.readRemainder();
             }
         }
@@ -196,8 +203,8 @@ final class XlsRecords {
     /** A chart inside a sheet begins and ends in the same way. */
     private void begin(BOFRecord start) throws IOException {
         boolean isWorkbook = start.getType() == BOFRecord.TYPE_WORKBOOK;
-        if (isWorkbook && start.getVersion() != BIFF8) {
-            throw new UnreadableFileException("unsupported", Message.of("sheet.excel-95"));
+        if (isWorkbook && start.getVersion() != BIFF8 && oldCharset.isEmpty()) {
+            throw new UnreadableFileException("unsupported", Message.of("sheet.other-version"));
         }
         if (depth++ == 0 && !isWorkbook) {
             BoundSheetRecord sheet = sheets.remove();
@@ -294,7 +301,7 @@ final class XlsRecords {
         switch (formula.getCachedResultTypeEnum()) {
             case NUMERIC -> number(formula.getValue(), formula);
             case STRING -> {
-                if (result.isEmpty() && !isCalculated && !hasEmptyText(formula)) {
+                if (result.isEmpty() && !isCalculated && oldCharset.isEmpty() && !hasEmptyText(formula)) {
                     book.noValue();
                 } else {
                     book.value(CellType.TEXT, result);

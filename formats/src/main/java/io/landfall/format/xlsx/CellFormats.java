@@ -14,7 +14,7 @@ import java.util.Optional;
 /** The number formats, bold type and indents of a workbook's cell styles. */
 final class CellFormats {
 
-    private static final int MAX_STYLES = 100_000;
+    static final int MAX_STYLES = 100_000;
 
     private final List<NumberStyle> byStyle;
 

@@ -1,9 +1,7 @@
 package io.landfall.format.xlsx;
 
-import io.landfall.contract.message.Message;
 import io.landfall.format.container.ZipParts;
 import io.landfall.format.sheet.BookBuilder;
-import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.xml.XmlPartReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,6 +20,8 @@ final class Workbook {
     private final ZipParts parts;
     private final List<SheetPart> sheets = new ArrayList<>();
     private final Map<String, String> byType = new HashMap<>();
+    private final Map<String, Relation> byId = new HashMap<>();
+    private boolean isBinary;
 
     record SheetPart(String name, boolean hidden, String part) {}
 
@@ -39,14 +39,16 @@ final class Workbook {
                 .map(Relation::target)
                 .findFirst()
                 .orElse("xl/workbook.xml");
-        if (main.endsWith(".bin")) {
-            throw new UnreadableFileException("unsupported", Message.of("sheet.binary"));
-        }
-        Map<String, Relation> relations = relations(main);
-        relations
+        byId.putAll(relations(main));
+        byId
                 .values()
                 .forEach(relation -> byType.putIfAbsent(
                         relation.type().substring(relation.type().lastIndexOf('/') + 1), relation.target()));
+        isBinary = main.endsWith(".bin");
+        if (isBinary) {
+            BinaryBook.readSheets(parts, main, this, book);
+            return;
+        }
         try (XmlPartReader xml = open(main)) {
             while (xml.next()) {
                 if (xml.starts("workbookPr")) {
@@ -54,20 +56,30 @@ final class Workbook {
                 } else if (xml.starts("calcPr")) {
                     book.recalculates(xml.flag("fullCalcOnLoad"));
                 } else if (xml.starts("sheet")) {
-                    Relation relation = relations.get(xml.attribute("id").orElse(""));
-                    if (relation != null && relation.type().endsWith(SHEET_PART) && sheets.size() <= MAX_SHEETS) {
-                        sheets.add(new SheetPart(
-                                name(xml, "name"),
-                                !xml.attribute("state").orElse("visible").equals("visible"),
-                                relation.target()));
-                    }
+                    addSheet(xml.attribute("id").orElse(""), name(xml, "name"), !xml.attribute("state").orElse("visible").equals("visible"));
                 }
             }
         }
     }
 
+    /** Charts and macros are no sheets of cells. */
+    void addSheet(String id, String name, boolean hidden) {
+        Relation relation = byId.get(id);
+        if (relation != null && relation.type().endsWith(SHEET_PART) && sheets.size() <= MAX_SHEETS) {
+            sheets.add(new SheetPart(shortened(name), hidden, relation.target()));
+        }
+    }
+
+    /** Whether its parts have binary records in place of XML. */
+    boolean isBinary() {
+        return isBinary;
+    }
+
     private static String name(XmlPartReader xml, String attribute) {
-        String name = xml.attribute(attribute).orElse("");
+        return shortened(xml.attribute(attribute).orElse(""));
+    }
+
+    private static String shortened(String name) {
         return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
     }
 

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 
-/** Workbooks of Office Open XML, with or without macros. Usual parts are scanned as bytes; any other is parsed as XML. */
+/** Workbooks of Office Open XML, also with macros or binary parts (XLSB). Usual parts of XML are scanned as bytes; any other is parsed as XML. */
 public final class XlsxFormat implements BookFormat {
 
     @Override
@@ -37,13 +37,16 @@ public final class XlsxFormat implements BookFormat {
     public void decode(Original data, ContentLimits limits, BookBuilder book) throws IOException {
         ZipParts parts = new ZipParts(data, limits);
         Workbook workbook = new Workbook(parts, book);
-        Optional<String> texts = workbook.part("sharedStrings");
-        SharedTexts strings = texts.isPresent() ? strings(parts, texts.get()) : new SharedTexts();
-        CellFormats formats = CellFormats.read(workbook);
+        SharedTexts strings = strings(parts, workbook);
+        CellFormats formats = workbook.isBinary() ? BinaryBook.formats(parts, workbook) : CellFormats.read(workbook);
         for (Workbook.SheetPart sheet : workbook.sheets()) {
             book.sheet(sheet.name(), sheet.hidden());
             try {
-                rows(parts, sheet.part(), strings, formats, book);
+                if (workbook.isBinary()) {
+new BinarySheet(strings, formats, book).read(parts, sheet.part());
+} else {
+rows(parts, sheet.part(), strings, formats, book);
+}
             } catch (IOException e) {
                 if (!(BookFormat.classified(e) instanceof UnreadableFileException damage)) {
                     throw e;
@@ -53,7 +56,14 @@ public final class XlsxFormat implements BookFormat {
         }
     }
 
-    private static SharedTexts strings(ZipParts parts, String part) throws IOException {
+    private static SharedTexts strings(ZipParts parts, Workbook workbook) throws IOException {
+        String part = workbook.part("sharedStrings").orElse("");
+        if (part.isEmpty()) {
+            return new SharedTexts();
+        }
+        if (workbook.isBinary()) {
+            return BinaryBook.strings(parts, part);
+        }
         try (InputStream in = parts.open(part)) {
             return SharedStrings.scan(in);
         } catch (UnusualXmlException e) {

@@ -99,11 +99,11 @@ class XlsFormatTest {
     void refusesPasswordsOldVersionsAndOtherDocuments() throws IOException {
         assertThatThrownBy(() -> cells(encrypted("secret"))).hasMessageContaining("password");
         assertThatThrownBy(() -> cells(compound("EncryptedPackage"))).hasMessageContaining("password");
-        assertThatThrownBy(() -> cells(compound("Book"))).hasMessageContaining("95");
+        assertThatThrownBy(() -> cells(compound("Book"))).hasMessageContaining("unknown version");
         assertThat(refusal(compound("WordDocument"))).isEqualTo("no-sheet");
     }
 
     private static byte[] compound(String name) throws IOException {
-        return OfficeFiles.compound(name, new ByteArrayInputStream(biff(0x809, 0x500, 5)));
+        return OfficeFiles.compound(name, new ByteArrayInputStream(biff(0x809, 0x400, 5)));
     }
 }
