@@ -7,12 +7,14 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
 import io.landfall.format.avro.AvroFormat;
+import io.landfall.format.bank.BankFormat;
 import io.landfall.format.container.Container;
 import io.landfall.format.csv.CsvFormat;
 import io.landfall.format.dbf.DbfFormat;
 import io.landfall.format.html.HtmlFormat;
 import io.landfall.format.json.JsonArrayFormat;
 import io.landfall.format.json.JsonLinesFormat;
+import io.landfall.format.lvm.LvmFormat;
 import io.landfall.format.ods.OdsFormat;
 import io.landfall.format.parquet.ParquetFormat;
 import io.landfall.format.record.Format;
@@ -47,6 +49,8 @@ public final class Formats {
             new XmlFormat(),
             new JsonArrayFormat(),
             new JsonLinesFormat(),
+            new BankFormat(),
+            new LvmFormat(),
             new CsvFormat());
 
     /** What people take for tables, by how it begins. */

@@ -27,7 +27,11 @@ public enum FileFormat {
     /** A table of dBase or FoxPro. */
     DBF("DBF", "dbf", false),
     /** An XML document with an element for each row. */
-    XML("XML", "xml", true);
+    XML("XML", "xml", true),
+    /** The text in which banks and 1C exchange payments. */
+    BANK_EXCHANGE("1CClientBankExchange", "txt", true),
+    /** LabVIEW's measurement text. */
+    LVM("LabVIEW", "lvm", true);
 
     private final String title;
     private final String ending;

@@ -167,6 +167,7 @@ public final class InspectContent {
                         || contract.reading().mode() == Mode.ASK
                 : found == FileFormat.DBF
                         || found == FileFormat.XML
+                        || RecordSource.readsSections(contract, found)
                         || (contract.format().hasSheets() && contract.reading().mode() == Mode.ASK);
         if (isNew || contract.reading().unpivot().isPresent()) {
             return search.inspect(data);

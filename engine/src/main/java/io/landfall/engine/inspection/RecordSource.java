@@ -1,6 +1,7 @@
 package io.landfall.engine.inspection;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.reading.Syntax;
@@ -39,7 +40,17 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names)
     }
 
     private static boolean hasFreeNames(FileFormat format) {
-        return isJson(format) || format == FileFormat.XML;
+        return isJson(format) || format == FileFormat.XML || hasSections(format);
+    }
+
+    private static boolean hasSections(FileFormat format) {
+        return format == FileFormat.BANK_EXCHANGE || format == FileFormat.LVM;
+    }
+
+    /** Release 1.1 read texts with sections as delimited text, and the contracts that it drafted for them still do. */
+    static boolean readsSections(DatasetContract contract, FileFormat found) {
+        return hasSections(found) && (contract.format() != FileFormat.CSV || contract.columns().isEmpty()
+            || (found == FileFormat.BANK_EXCHANGE && contract.columns().stream().anyMatch(column -> column.source().equals("Сумма"))));
     }
 
     private static boolean isJson(FileFormat format) {
@@ -57,7 +68,7 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names)
         boolean isLines = contract.format() == FileFormat.JSON_LINES;
         Syntax declared =
                 Syntax.ofRecords(isJson(contract.format()) ? contract.place().orElse("") : "");
-        if (recognised == FileFormat.CSV) {
+        if (recognised == FileFormat.CSV || (hasSections(recognised) && !readsSections(contract, recognised))) {
             // The first line may be a broken record.
             return isLines
                     ? Optional.of(at(container, entry, contract.format(), declared, contract))
@@ -114,7 +125,7 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names)
                 contract));
     }
 
-    /** The charset of a DBF table, or the place of the rows in XML. */
+    /** The charset of a DBF table or a measurement text, or the place of the rows in XML. */
     private static Syntax syntaxOf(
             Container container, int entry, FileFormat format, DatasetContract contract, Decisions decisions)
             throws IOException {
@@ -126,6 +137,9 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names)
                             DbfFormat.declaredCharset(container, entry),
                             contract.columns().stream().map(Column::source).toList(),
                             decisions));
+        }
+        if (format == FileFormat.LVM) {
+            return Syntax.ofText(Syntax.Kind.RECORDS, TextHead.charset(() -> container.open(entry), CsvDialect.FIND_CHARSET, contract.columns().stream().map(Column::source).toList(), decisions));
         }
         if (format != FileFormat.XML) {
             return Syntax.ofRecords("");
@@ -158,6 +172,10 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names)
                 names.removeAll(reader.missing());
                 names.addAll(reader.unexpected());
             }
+        }
+        if (format == FileFormat.BANK_EXCHANGE && contract.format() == format) {
+            // Its names are fixed: a field that no document has is empty, and was not renamed.
+            contract.columns().stream().filter(contract.reading()::hasField).map(Column::source).forEach(names::add);
         }
         Set<String> sources = contract.columns().stream().map(Column::source).collect(Collectors.toSet());
         return new RecordSource(

@@ -27,7 +27,7 @@ public final class ZipContent {
     private static final int MAX_COMPANION_BYTES = 64 << 20;
 
     private static final Pattern TABLE_ENDING = Pattern.compile(Stream.of(FileFormat.values())
-            .filter(format -> format != FileFormat.HTML)
+            .filter(format -> format != FileFormat.HTML && format != FileFormat.BANK_EXCHANGE)
             .map(FileFormat::ending)
             .collect(Collectors.joining("|", "(?is).*\\.(", "|xlsm|xlsb|tsv|tab|dat|ndjson)")));
 

@@ -26,7 +26,11 @@ enum FuzzTarget {
     JSON_ARRAY,
     AVRO,
     XLSX,
+    XLSB,
     XLS,
+    OLD_XLS,
+    BANK_EXCHANGE,
+    LVM,
     ODS,
     XML_SPREADSHEET,
     HTML,
@@ -56,7 +60,10 @@ enum FuzzTarget {
             case JSON_ARRAY -> RecordsFuzz.jsonArray(input);
             case AVRO -> RecordsFuzz.avro(input);
             case XLSX -> RecordsFuzz.office(FileFormat.XLSX, WorkbookParts.zip(input));
-            case XLS -> RecordsFuzz.xls(input);
+            case XLSB -> RecordsFuzz.xlsb(input);
+            case BANK_EXCHANGE -> RecordsFuzz.office(FileFormat.BANK_EXCHANGE, input);
+            case LVM -> RecordsFuzz.office(FileFormat.LVM, input);
+            case XLS, OLD_XLS -> RecordsFuzz.xls(input);
             case ODS -> RecordsFuzz.ods(input);
             case XML_SPREADSHEET -> RecordsFuzz.office(FileFormat.XML_SPREADSHEET, input);
             case HTML -> RecordsFuzz.office(FileFormat.HTML, input);

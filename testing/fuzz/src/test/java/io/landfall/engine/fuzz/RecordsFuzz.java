@@ -32,6 +32,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.poi.poifs.filesystem.POIFSFileSystem;
 
 /** Formats that are no delimited text: landing and parsing see the same rows, each good or bad, or the file is refused. */
@@ -70,6 +72,13 @@ public final class RecordsFuzz {
             files.writeFilesystem(file);
         }
         office(FileFormat.XLS, file.toByteArray());
+    }
+
+    /** The records of all parts of a binary workbook in one, since each part ignores those of the others. */
+    static void xlsb(byte[] input) throws IOException {
+        String relation = "<Relationship Id='%1$s' Type='/%1$s' Target='all.bin'/>";
+        byte[] relations = Reading.utf8(Stream.of("officeDocument", "worksheet", "sharedStrings", "styles").map(relation::formatted).collect(Collectors.joining("", "<r>", "</r>")));
+        office(FileFormat.XLSX, Reading.zip(Map.of("[Content_Types].xml", new byte[0], "_rels/.rels", relations, "_rels/all.bin.rels", relations, "all.bin", input)));
     }
 
     /** The content of an OpenDocument spreadsheet. */

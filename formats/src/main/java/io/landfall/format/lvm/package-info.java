@@ -1,0 +1,5 @@
+/** LabVIEW's measurement text. */
+@NullMarked
+package io.landfall.format.lvm;
+
+import org.jspecify.annotations.NullMarked;
