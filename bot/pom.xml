@@ -21,15 +21,16 @@
       <groupId>io.landfall</groupId>
       <artifactId>landfall-engine</artifactId>
     </dependency>
-    <!-- Only the worker loads them. -->
+    <!-- Only the worker loads them; deploy/images/bot brings them. -->
     <dependency>
       <groupId>org.apache.hadoop</groupId>
       <artifactId>hadoop-client-api</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.hadoop</groupId>
       <artifactId>hadoop-client-runtime</artifactId>
-      <scope>runtime</scope>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.cloudevents</groupId>

@@ -36,6 +36,9 @@ services:
       LANDFALL_PROXY: ${LANDFALL_PROXY:-}
       LANDFALL_NO_PROXY: ${LANDFALL_NO_PROXY:-}
       JAVA_OPTS: ${BOT_JVM:--Xms32m -Xmx192m}
+    configs:
+      - {source: core-site, target: /opt/hadoop/etc/hadoop/core-site.xml}
+      - {source: hdfs-site, target: /opt/hadoop/etc/hadoop/hdfs-site.xml}
     secrets:
       - {source: database-password, uid: "10001", mode: 0400}
       - {source: reader-password, uid: "10001", mode: 0400}
@@ -48,9 +51,18 @@ services:
       - {type: tmpfs, target: /tmp}
     deploy:
       endpoint_mode: dnsrr
-      resources: {limits: {memory: "${BOT_MEMORY:-448M}"}}
+      # 448M for the bot, and the rest for two workers while they run.
+      resources: {limits: {memory: "${BOT_MEMORY:-1536M}"}}
       restart_policy: *restart
       update_config: *update
+
+configs:
+  core-site:
+    name: landfall-core-site-${HASH_CORE_SITE}
+    file: config/core-site.xml
+  hdfs-site:
+    name: landfall-hdfs-site-${HASH_HDFS_SITE}
+    file: config/hdfs-site.xml
 
 secrets:
   telegram-token:

@@ -98,7 +98,8 @@ class BotTest {
                 if (bot.worker.asked.size() == 1) {
                     throw new NoAnswerException(Message.of("worker.busy"));
                 }
-                return new WorkbookRequest.Written("of/" + request.fileId(), Message.text("12 rejected rows of weather.csv"));
+                return new WorkbookRequest.Written(
+                        "of/" + request.fileId(), Message.text("12 rejected rows of weather.csv"));
             });
             bot.receive(TestUpdates.press(1, 1, "rejects:" + file.key()));
             for (int minute = 0; minute < 3; minute++) {
@@ -126,7 +127,9 @@ class BotTest {
             bot.bot.writeWorkbook();
             bot.show();
 
-            assertThat(bot.messenger.shown).anyMatch(message -> message.contains("more than 7 MB")).noneMatch(message -> message.contains(".xlsx"));
+            assertThat(bot.messenger.shown)
+                    .anyMatch(message -> message.contains("more than 7 MB"))
+                    .noneMatch(message -> message.contains(".xlsx"));
         }
     }
 

@@ -183,7 +183,10 @@ class EveryRouteTest {
 
         assertThat(seen).contains("own-value is no number", "workbook with own-value", "own-question");
         assertThat(offices.commands()).extracting(Command::verb).containsOnly("correct", "drop", "answer");
-        assertThat(offices.lone.worker.asked).extracting("generation").isNotEmpty().doesNotContain(Optional.empty());
+        assertThat(offices.lone.worker.asked)
+                .extracting("generation")
+                .isNotEmpty()
+                .doesNotContain(Optional.empty());
         assertThat(offices.commands()).allSatisfy(command -> {
             assertThat(command.requestedBy()).isEqualTo("link:North");
             assertThat(command.arguments()).doesNotContainKeys("lasting", "sender");

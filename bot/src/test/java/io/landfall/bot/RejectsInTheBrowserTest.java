@@ -157,13 +157,12 @@ final class RejectsInTheBrowserTest {
                 isMended ? List.of(ZERO.inWords("День")) : List.of(),
                 List.of(new RejectOverview.Lasting(new Replacement("count", "пара", false, "2"), "Штук")));
         listings.incrementAndGet();
-        return
-                new RejectedRows(
-                        FILE,
-                        List.of("id", "day", "count", "note"),
-                        rows.stream().skip(skip).toList(),
-                        rows.size(),
-                        Optional.of(overview));
+        return new RejectedRows(
+                FILE,
+                List.of("id", "day", "count", "note"),
+                rows.stream().skip(skip).toList(),
+                rows.size(),
+                Optional.of(overview));
     }
 
     private static Message noNumber(String text) {

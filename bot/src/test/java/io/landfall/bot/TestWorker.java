@@ -34,10 +34,16 @@ final class TestWorker implements Worker {
     /** Answers with the rejected rows and the workbooks that a test has put where the job's commands write them. */
     void answerFrom(LedgerFiles hdfs) {
         Message missing = Message.of("command.not-sealed");
-        answer(RejectsRequest.class, request -> Json.read(
-                hdfs.read(Layout.rejects(request.dataset(), request.fileId())).orElseThrow(() -> new NoAnswerException(missing)),
-                RejectedRows.class));
-        answer(WorkbookRequest.class, request -> new WorkbookRequest.Written(Layout.rejectsWorkbook(request.dataset(), request.fileId()), Message.NONE));
+        answer(
+                RejectsRequest.class,
+                request -> Json.read(
+                        hdfs.read(Layout.rejects(request.dataset(), request.fileId()))
+                                .orElseThrow(() -> new NoAnswerException(missing)),
+                        RejectedRows.class));
+        answer(
+                WorkbookRequest.class,
+                request -> new WorkbookRequest.Written(
+                        Layout.rejectsWorkbook(request.dataset(), request.fileId()), Message.NONE));
     }
 
     @Override

@@ -392,13 +392,20 @@ class WebPagesTest {
         bot.worker.answer(RejectsRequest.class, request -> {
             read.await();
             List<String> cells = List.of("after " + request.skip() + " rows");
-            return new RejectedRows(file, List.of("day"), List.of(new RejectedRows.Row(1, 2, Message.text("no day"), List.of(0), cells)), 1);
+            return new RejectedRows(
+                    file,
+                    List.of("day"),
+                    List.of(new RejectedRows.Row(1, 2, Message.text("no day"), List.of(0), cells)),
+                    1);
         });
 
         Future<HttpResponse<String>> english = begin(page + "/workbook");
         Future<HttpResponse<String>> russian = browser.sendAsync(
-                request(page + "/workbook").header("Accept-Language", "ru").build(), HttpResponse.BodyHandlers.ofString());
-        List<Future<HttpResponse<String>>> pages = IntStream.rangeClosed(1, 10).mapToObj(skip -> begin(page + "?skip=" + skip)).toList();
+                request(page + "/workbook").header("Accept-Language", "ru").build(),
+                HttpResponse.BodyHandlers.ofString());
+        List<Future<HttpResponse<String>>> pages = IntStream.rangeClosed(1, 10)
+                .mapToObj(skip -> begin(page + "?skip=" + skip))
+                .toList();
         Eventually.holds(() -> bot.worker.asked.size() == 8); // the others wait for a place
         read.countDown();
 

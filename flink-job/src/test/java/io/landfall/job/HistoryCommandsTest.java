@@ -18,6 +18,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.Step;
+import io.landfall.engine.preview.WorkbookRequest;
 import io.landfall.job.landing.commit.Commits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -243,6 +245,10 @@ class HistoryCommandsTest {
         sales.send("a.csv", "Quillfeather,03-01,10");
         sales.rename("a.csv", "b.csv");
         sales.done("again", "reprocess", "fileId", "b.csv");
+        String workbook = new WorkbookRequest("erased", sales.id("b.csv"), Optional.empty(), "ru")
+                .carryOut(hdfs)
+                .path();
+        assertThat(hdfs.exists(workbook)).isTrue();
         sales.send("b.csv", "Underhill,03-02,20");
         int second = sales.generation("b.csv");
         sales.send("a.csv", "Brambleworth,03-03,30");
@@ -252,6 +258,7 @@ class HistoryCommandsTest {
         assertThat(sales.keeps("Quillfeather")).isTrue();
         sales.done("sweep", "janitor");
         assertThat(sales.keeps("Quillfeather")).isFalse();
+        assertThat(hdfs.exists(workbook)).isFalse();
         assertThat(sales.last(Kind.ERASURE).versions()).hasSize(1);
         assertThat(sales.rows()).isEqualTo("Brambleworth=30 Underhill=20");
         assertThat(sales.done("proof", "verify", "from", "2020-01-01")).contains("2 rows");

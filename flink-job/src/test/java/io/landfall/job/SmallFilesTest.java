@@ -12,6 +12,8 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.preview.StoredFiles;
 import io.landfall.job.MadeFiles.Made;
 import io.landfall.job.arrival.InboxSource;
 import io.landfall.job.config.JobContracts;
@@ -181,6 +183,11 @@ class SmallFilesTest {
         assertThat(second.supersedes()).contains(1);
         assertThat(second.rows()).isEqualTo(entry("again", "b-0003.csv", 1).rows());
         assertThat(answer("verify-again", "verify", third)).contains("generation 2", "holds");
+        StoredFiles withoutTheJob = new StoredFiles(Hdfs.connect(hdfs.root()));
+        for (String name : List.of("b-0003.csv", "b-0009.csv")) {
+            assertThat(withoutTheJob.find(ref("again", name, 1))).contains(entry("again", name, 1));
+        }
+        assertThat(withoutTheJob.correctable("again", third, Optional.of(1L))).contains(second);
 
         Made newer = MadeFiles.ordinary("newer", new Random(MadeFiles.SEED), false);
         drop("again", Map.of("b-0005.csv", newer));

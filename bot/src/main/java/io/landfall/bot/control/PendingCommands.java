@@ -42,12 +42,25 @@ public final class PendingCommands implements WorkbookOrders.Recipient {
 
     /** Publishes a command if the person may give it, once for each update from Telegram; returns the first answer. */
     public Content.Text publish(Transaction transaction, CommandCall asked, Request request, PendingCommand command) {
-        EventData.Command given = new EventData.Command(request.verb().word(), request.arguments(), "telegram:" + asked.person().id());
-        return begin(transaction, asked, request, command, id -> events.publishCommand(transaction, id, given, clock.instant()));
+        EventData.Command given = new EventData.Command(
+                request.verb().word(),
+                request.arguments(),
+                "telegram:" + asked.person().id());
+        return begin(
+                transaction,
+                asked,
+                request,
+                command,
+                id -> events.publishCommand(transaction, id, given, clock.instant()));
     }
 
     /** The same for a command that is started in another way, under the id that its result must have. */
-    public Content.Text begin(Transaction transaction, CommandCall asked, Request request, PendingCommand command, Consumer<String> start) {
+    public Content.Text begin(
+            Transaction transaction,
+            CommandCall asked,
+            Request request,
+            PendingCommand command,
+            Consumer<String> start) {
         String verb = request.verb().word();
         Map<String, String> arguments = request.arguments();
         if (!asked.person().may(request.verb().role(), request.find(Argument.DATASET))) {
@@ -102,7 +115,8 @@ public final class PendingCommands implements WorkbookOrders.Recipient {
     private void answer(Transaction transaction, String id, Outcome outcome, Message message, Optional<String> path) {
         change(transaction, id, command -> command.answered(outcome, message));
         Optional<Published> published = find(transaction, id).filter(any -> outcome == Outcome.DONE);
-        published.flatMap(found -> found.command().table())
+        published
+                .flatMap(found -> found.command().table())
                 .map(table -> new MessageRequest(
                         "table:" + id,
                         published.get().chatId(),

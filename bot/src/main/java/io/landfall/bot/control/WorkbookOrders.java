@@ -47,7 +47,10 @@ public final class WorkbookOrders {
 
     public void add(Transaction transaction, String id, WorkbookRequest request) {
         transaction.update(
-                "insert into workbook_order (id, request, due_at) values (?, ?, ?) on conflict do nothing", id, Json.text(request), clock.instant());
+                "insert into workbook_order (id, request, due_at) values (?, ?, ?) on conflict do nothing",
+                id,
+                Json.text(request),
+                clock.instant());
         transaction.afterCommit(signal::raise);
     }
 
@@ -55,7 +58,10 @@ public final class WorkbookOrders {
     public Duration writeNext(List<Recipient> recipients) throws InterruptedException {
         Optional<Order> next = database.inTransaction(transaction -> transaction.first(
                 "select * from workbook_order where due_at <= ? order by due_at limit 1",
-                row -> new Order(row.getString("id"), Json.read(row.getString("request"), WorkbookRequest.class), row.getInt("attempts")),
+                row -> new Order(
+                        row.getString("id"),
+                        Json.read(row.getString("request"), WorkbookRequest.class),
+                        row.getInt("attempts")),
                 clock.instant()));
         if (next.isEmpty()) {
             return RETRY_AFTER;
@@ -67,7 +73,9 @@ public final class WorkbookOrders {
         } catch (NoAnswerException e) {
             if (e.isTemporary() && order.attempts() + 1 < MAX_ATTEMPTS) {
                 database.change(transaction -> transaction.update(
-                        "update workbook_order set attempts = attempts + 1, due_at = ? where id = ?", clock.instant().plus(RETRY_AFTER), order.id()));
+                        "update workbook_order set attempts = attempts + 1, due_at = ? where id = ?",
+                        clock.instant().plus(RETRY_AFTER),
+                        order.id()));
             } else {
                 complete(order, recipients, Optional.empty(), e.coded());
             }

@@ -83,11 +83,20 @@ public final class SendReceipts implements EventReaction, WorkbookOrders.Recipie
 
     /** A row of the table {@code receipt}. */
     private record Pending(
-            String fileId, String reported, String commandId, Instant askedAt, Optional<Boolean> written, String workbook) {}
+            String fileId,
+            String reported,
+            String commandId,
+            Instant askedAt,
+            Optional<Boolean> written,
+            String workbook) {}
 
     @Override
     public void takeWorkbook(Transaction transaction, String id, Optional<String> path, Message message) {
-        transaction.update("update receipt set written = ?, workbook = ? where command_id = ?", path.isPresent(), path.orElse(""), id);
+        transaction.update(
+                "update receipt set written = ?, workbook = ? where command_id = ?",
+                path.isPresent(),
+                path.orElse(""),
+                id);
     }
 
     @Override
@@ -164,7 +173,8 @@ public final class SendReceipts implements EventReaction, WorkbookOrders.Recipie
                                 row.getString("reported"),
                                 Transaction.text(row, "command_id").orElse(""),
                                 Transaction.instant(row, "asked_at").orElse(Instant.EPOCH),
-                                Optional.ofNullable(row.getObject("written", Boolean.class)), Transaction.text(row, "workbook").orElse("")),
+                                Optional.ofNullable(row.getObject("written", Boolean.class)),
+                                Transaction.text(row, "workbook").orElse("")),
                         fileId)
                 .orElseThrow();
     }
@@ -221,9 +231,7 @@ public final class SendReceipts implements EventReaction, WorkbookOrders.Recipie
             return false;
         }
         Content.Table table = new Content.Table(
-                CorrectionName.of(contract.dataset(), ".xlsx"),
-                pending.workbook(),
-                texts.get("receipt.workbook"));
+                CorrectionName.of(contract.dataset(), ".xlsx"), pending.workbook(), texts.get("receipt.workbook"));
         String html = ReceiptText.html(file, contact.sender(), receipt, texts);
         String remedy = !hasWorkbook.get()
                         && !file.is(FileStatus.LEFT_OUT)
@@ -257,7 +265,11 @@ public final class SendReceipts implements EventReaction, WorkbookOrders.Recipie
                             .filter(any ->
                                     pending.askedAt().plus(WORKBOOK_TIMEOUT).isBefore(now)));
         }
-        workbooks.add(transaction, id, new WorkbookRequest(file.dataset(), file.fileId(), Optional.of((long) file.generation()), texts.language()));
+        workbooks.add(
+                transaction,
+                id,
+                new WorkbookRequest(
+                        file.dataset(), file.fileId(), Optional.of((long) file.generation()), texts.language()));
         transaction.update(
                 "update receipt set command_id = ?, asked_at = ?, written = null where file_id = ?",
                 id,

@@ -83,7 +83,10 @@ public final class RejectPages implements WebFeature {
         commands.check(context, request);
         Texts texts = Pages.texts(context);
         WorkbookRequest wanted = new WorkbookRequest(
-                request.get(Argument.DATASET), request.get(Argument.FILE_ID), request.find(Argument.GENERATION), texts.language());
+                request.get(Argument.DATASET),
+                request.get(Argument.FILE_ID),
+                request.find(Argument.GENERATION),
+                texts.language());
         Optional<WorkbookRequest.Written> written;
         try {
             written = worker.await(context, wanted, etag(wanted.fileId()), WorkerAnswers.DOWNLOAD_TIMEOUT);
@@ -91,7 +94,8 @@ public final class RejectPages implements WebFeature {
             context.status(HttpStatus.CONFLICT);
             return Optional.of(texts.get("rejects.no-workbook") + " " + texts.said(e.coded()));
         }
-        Optional<byte[]> workbook = written.isPresent() ? hdfs.read(written.get().path()) : Optional.empty();
+        Optional<byte[]> workbook =
+                written.isPresent() ? hdfs.read(written.get().path()) : Optional.empty();
         if (workbook.isEmpty()) {
             context.status(written.isEmpty() ? HttpStatus.GATEWAY_TIMEOUT : HttpStatus.CONFLICT);
             return Optional.of(texts.get("rejects.no-workbook"));
@@ -132,7 +136,8 @@ public final class RejectPages implements WebFeature {
         }
         String etag = etag(request.get(Argument.FILE_ID));
         try {
-            Optional<RejectedRows> rows = worker.await(context, RejectsRequest.of(request.arguments()), etag, WorkerAnswers.PAGE_TIMEOUT);
+            Optional<RejectedRows> rows =
+                    worker.await(context, RejectsRequest.of(request.arguments()), etag, WorkerAnswers.PAGE_TIMEOUT);
             return new Listing(rows.map(found -> RejectsView.of(found, etag)), "");
         } catch (NoAnswerException e) {
             return new Listing(Optional.empty(), Pages.texts(context).said(e.coded()));

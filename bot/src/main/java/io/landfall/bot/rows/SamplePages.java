@@ -70,7 +70,9 @@ public final class SamplePages implements WebFeature {
         commands.check(context, Verb.SAMPLE.with(Argument.DATASET, file.dataset()));
         SampleRequest request = new SampleRequest(file.dataset(), file.fileId(), Optional.of((long) file.generation()));
         try {
-            return worker.await(context, request, "", WorkerAnswers.PAGE_TIMEOUT).map(Pages.texts(context)::said).orElse("");
+            return worker.await(context, request, "", WorkerAnswers.PAGE_TIMEOUT)
+                    .map(Pages.texts(context)::said)
+                    .orElse("");
         } catch (NoAnswerException e) {
             return Pages.texts(context).said(e.coded());
         }

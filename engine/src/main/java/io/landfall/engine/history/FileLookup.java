@@ -24,9 +24,7 @@ public interface FileLookup {
 
     /** The entry of a generation that a person names. */
     default Optional<LedgerEntry> entry(String dataset, String path, long generation) throws IOException {
-        return generation < 1
-                ? Optional.empty()
-                : find(new FileRef(dataset, path, Math.toIntExact(generation), ""));
+        return generation < 1 ? Optional.empty() : find(new FileRef(dataset, path, Math.toIntExact(generation), ""));
     }
 
     default Optional<KnownFile> of(String dataset, String path) throws IOException {

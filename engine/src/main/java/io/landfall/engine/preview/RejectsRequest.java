@@ -17,7 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A page of the rejected rows of a file: those that a filter selects, without the first ones. */
-public record RejectsRequest(String dataset, String fileId, Optional<Long> generation, Filter filter, long skip) implements WorkerRequest<RejectedRows> {
+public record RejectsRequest(String dataset, String fileId, Optional<Long> generation, Filter filter, long skip)
+        implements WorkerRequest<RejectedRows> {
     /** The whole file is read, which may have many gigabytes. */
     static final Duration TIME_LIMIT = Duration.ofMinutes(10);
 
@@ -50,6 +51,7 @@ public record RejectsRequest(String dataset, String fileId, Optional<Long> gener
 
     /** The same for an entry that is already found. */
     public RejectedRows read(Hdfs hdfs, LedgerEntry entry, DatasetContract inForce) throws IOException {
-        return new RejectListing(RejectedRecords.of(hdfs, new PinnedContracts(hdfs), entry), filter, skip).read(entry.file(), inForce);
+        return new RejectListing(RejectedRecords.of(hdfs, new PinnedContracts(hdfs), entry), filter, skip)
+                .read(entry.file(), inForce);
     }
 }

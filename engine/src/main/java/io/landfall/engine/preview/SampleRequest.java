@@ -16,7 +16,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** Writes the first stored rows of a file to {@link Layout#sample}, and reports their number. They never change for a generation. */
-public record SampleRequest(String dataset, String fileId, Optional<Long> generation) implements WorkerRequest<Message> {
+public record SampleRequest(String dataset, String fileId, Optional<Long> generation)
+        implements WorkerRequest<Message> {
     @Override
     public Class<Message> answerType() {
         return Message.class;

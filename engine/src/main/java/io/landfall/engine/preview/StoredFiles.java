@@ -36,8 +36,9 @@ public final class StoredFiles implements FileLookup {
         ContractStore store = new ContractStore(hdfs);
         String sha256 = store.current()
                 .map(set -> set.contracts().get(dataset))
-                .orElseThrow(() -> new NoAnswerException(
-                        Message.of("command.unknown-dataset").with("dataset", dataset).with("hint", Message.NONE)));
+                .orElseThrow(() -> new NoAnswerException(Message.of("command.unknown-dataset")
+                        .with("dataset", dataset)
+                        .with("hint", Message.NONE)));
         return store.contract(dataset, sha256);
     }
 
@@ -93,7 +94,8 @@ public final class StoredFiles implements FileLookup {
 
     private Optional<LedgerEntry> among(List<String> units, FileRef file) throws IOException {
         for (String unit : units) {
-            for (LedgerEntry entry : hdfs.ledger().entries(new UnitRef(file.dataset(), unit)).orElse(List.of())) {
+            for (LedgerEntry entry :
+                    hdfs.ledger().entries(new UnitRef(file.dataset(), unit)).orElse(List.of())) {
                 if (entry.file().key().equals(file.key())) {
                     return Optional.of(entry);
                 }

@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Writes all rejected rows of a file to HDFS, as a workbook that people correct. Mails and chat messages may be sent much later. */
-public record WorkbookRequest(String dataset, String fileId, Optional<Long> generation, String language) implements WorkerRequest<WorkbookRequest.Written> {
+public record WorkbookRequest(String dataset, String fileId, Optional<Long> generation, String language)
+        implements WorkerRequest<WorkbookRequest.Written> {
     /** The languages of the reasons; the first is used for all others. */
     public static final List<String> LANGUAGES = List.of("en", "ru");
 
@@ -51,7 +52,8 @@ public record WorkbookRequest(String dataset, String fileId, Optional<Long> gene
 
     @Override
     public Written carryOut(Hdfs hdfs) throws IOException, NoAnswerException {
-        LedgerEntry entry = new StoredFiles(hdfs).correctable(dataset, fileId, generation).orElseThrow(StoredFiles::notSealed);
+        LedgerEntry entry =
+                new StoredFiles(hdfs).correctable(dataset, fileId, generation).orElseThrow(StoredFiles::notSealed);
         return write(hdfs, entry, language, path(entry.file(), language));
     }
 
@@ -67,7 +69,9 @@ public record WorkbookRequest(String dataset, String fileId, Optional<Long> gene
             hdfs.publish(temporary, path);
             return new Written(
                     path,
-                    Message.of("command.rejects").with("rows", local.rows() - local.notInWorkbook()).with("file", entry.file().name()));
+                    Message.of("command.rejects")
+                            .with("rows", local.rows() - local.notInWorkbook())
+                            .with("file", entry.file().name()));
         } finally {
             ChildJvm.delete(folder);
         }

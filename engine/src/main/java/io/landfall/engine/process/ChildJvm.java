@@ -27,21 +27,28 @@ public record ChildJvm(Process process, Path home) implements AutoCloseable {
      *
      * @param name part of the name of its folder
      * @param ulimits arguments of one call of {@code ulimit} each
+     * @param moreClasses further entries of the class path
      */
-    public static ChildJvm start(String name, Class<?> main, List<String> ulimits, List<String> options) throws IOException {
+    public static ChildJvm start(
+            String name, Class<?> main, List<String> ulimits, List<String> options, String... moreClasses)
+            throws IOException {
         Path home = Files.createTempDirectory("landfall-" + name + "-process-");
         List<String> command = new ArrayList<>(List.of(
                 "/bin/sh",
                 "-c",
                 "echo 1000 >/proc/self/oom_score_adj; "
-                        + ulimits.stream().map(limit -> "ulimit " + limit + " && ").collect(Collectors.joining())
+                        + ulimits.stream()
+                                .map(limit -> "ulimit " + limit + " && ")
+                                .collect(Collectors.joining())
                         + "exec \"$0\" \"$@\"",
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-Dfile.encoding=UTF-8",
                 "-Djava.io.tmpdir=" + home));
         command.addAll(options);
-        command.addAll(List.of("-cp", classPath(), main.getName()));
+        String classes = Stream.concat(Stream.of(classPath()), Stream.of(moreClasses))
+                .collect(Collectors.joining(File.pathSeparator));
+        command.addAll(List.of("-cp", classes, main.getName()));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(home.resolve(LOG).toFile());
@@ -58,7 +65,10 @@ public record ChildJvm(Process process, Path home) implements AutoCloseable {
 
     /** The first lines of its output. */
     public List<String> log() throws IOException {
-        return Files.readString(home.resolve(LOG), StandardCharsets.UTF_8).lines().limit(3).toList();
+        return Files.readString(home.resolve(LOG), StandardCharsets.UTF_8)
+                .lines()
+                .limit(3)
+                .toList();
     }
 
     /** The task's classes come from a jar that is not on the cluster's class path. */

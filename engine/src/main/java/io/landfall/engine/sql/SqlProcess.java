@@ -136,7 +136,11 @@ final class SqlProcess implements AutoCloseable {
                 SqlWork.class,
                 // The second limit is on the length of each file, in blocks of 512 bytes.
                 List.of("-v " + ((memory + REST) >> 10), "-f " + ((FILES * memory) >> 9)),
-                List.of("-Xmx192m", "-XX:TieredStopAtLevel=1", "-XX:CompressedClassSpaceSize=64m", "-XX:ReservedCodeCacheSize=32m"));
+                List.of(
+                        "-Xmx192m",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:CompressedClassSpaceSize=64m",
+                        "-XX:ReservedCodeCacheSize=32m"));
     }
 
     /** Ends the process that waits. */

@@ -63,7 +63,8 @@ public final class WorkerMain {
     private void reply(String type) {
         try {
             WorkerRequest<?> request = Json.read(
-                    Files.readAllBytes(home.resolve(REQUEST)), Class.forName(type).asSubclass(WorkerRequest.class));
+                    Files.readAllBytes(home.resolve(REQUEST)),
+                    Class.forName(type).asSubclass(WorkerRequest.class));
             publish(ANSWER, request.carryOut(hdfs()));
         } catch (NoAnswerException e) {
             publish(PROBLEM, new Problem(e.coded(), ""));
@@ -76,7 +77,10 @@ public final class WorkerMain {
 
     static Message failure(Exception cause) {
         return Message.of("worker.failed")
-                .with("error", UntrustedText.line(Objects.requireNonNullElse(cause.getMessage(), cause.toString()), MAX_ERROR_LENGTH));
+                .with(
+                        "error",
+                        UntrustedText.line(
+                                Objects.requireNonNullElse(cause.getMessage(), cause.toString()), MAX_ERROR_LENGTH));
     }
 
     private synchronized Hdfs hdfs() throws IOException {

@@ -95,7 +95,8 @@ public final class WorkerPool implements Worker, AutoCloseable {
         }
         Idle pause = new Idle(process, System.nanoTime());
         idle.push(pause);
-        CompletableFuture.delayedExecutor(limits.idle().toMillis(), TimeUnit.MILLISECONDS).execute(() -> endIfStill(pause));
+        CompletableFuture.delayedExecutor(limits.idle().toMillis(), TimeUnit.MILLISECONDS)
+                .execute(() -> endIfStill(pause));
     }
 
     private synchronized void endIfStill(Idle pause) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +16,9 @@ import org.slf4j.LoggerFactory;
 final class WorkerProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerProcess.class);
     private static final long POLL_MILLIS = 10;
+
+    /** The system property that names Hadoop's client and its configuration, which the parent does not have on its class path. */
+    private static final String CLASS_PATH = "landfall.worker.classpath";
 
     /** The parent has to hold the answer in its own small heap. */
     private static final int MAX_ANSWER_MEGABYTES = 16;
@@ -44,7 +48,8 @@ final class WorkerProcess implements AutoCloseable {
                         "-XX:Tier4CompileThreshold=60000",
                         "-XX:Tier4BackEdgeThreshold=100000",
                         "-Djava.awt.headless=true",
-                        "-D" + WorkerMain.ROOT + "=" + root));
+                        "-D" + WorkerMain.ROOT + "=" + root),
+                Stream.ofNullable(System.getProperty(CLASS_PATH)).toArray(String[]::new));
     }
 
     /** Whether it can take a further request. */
@@ -64,14 +69,20 @@ final class WorkerProcess implements AutoCloseable {
                 throw logged(request, causeOfEnd(), String.join("\n", child.log()));
             }
             if (System.nanoTime() - begin > request.timeLimit().toNanos()) {
-                throw logged(request, Message.of("worker.timeout").with("seconds", request.timeLimit().toSeconds()), "");
+                throw logged(
+                        request,
+                        Message.of("worker.timeout")
+                                .with("seconds", request.timeLimit().toSeconds()),
+                        "");
             }
         }
         if (Files.exists(answer)) {
             return take(answer, request.answerType());
         }
         WorkerMain.Problem found = take(problem, WorkerMain.Problem.class);
-        throw found.trace().isEmpty() ? new NoAnswerException(found.message()) : logged(request, found.message(), found.trace());
+        throw found.trace().isEmpty()
+                ? new NoAnswerException(found.message())
+                : logged(request, found.message(), found.trace());
     }
 
     private <T> T take(Path reply, Class<T> type) throws IOException, NoAnswerException {

@@ -98,7 +98,8 @@ class WorkerPoolTest {
             assertThatThrownBy(() -> ask(pool, "fail")).hasMessageContaining("can't be read now (no DataNode)");
             assertThat(process(pool)).isEqualTo(first);
 
-            assertThatThrownBy(() -> pool.ask(new Act("hang", Duration.ofSeconds(1)))).hasMessageContaining("stopped after 1 s");
+            assertThatThrownBy(() -> pool.ask(new Act("hang", Duration.ofSeconds(1))))
+                    .hasMessageContaining("stopped after 1 s");
             assertThat(first.isAlive()).isFalse();
             assertThatThrownBy(() -> ask(pool, "grow")).hasMessageContaining("more than 128 MB of memory");
             assertThatThrownBy(() -> ask(pool, "flood")).hasMessageContaining("more than 16 MB");
@@ -127,7 +128,8 @@ class WorkerPoolTest {
     void passesNoVariableOn() throws Exception {
         assertThat(System.getenv()).containsKey("PATH");
         try (WorkerPool pool = pool(1, LONG)) {
-            assertThat(ask(pool, "variables").split(" ", -1)).isSubsetOf("LC_ALL", "MALLOC_ARENA_MAX", "PWD", "SHLVL", "_", "LD_LIBRARY_PATH");
+            assertThat(ask(pool, "variables").split(" ", -1))
+                    .isSubsetOf("LC_ALL", "MALLOC_ARENA_MAX", "PWD", "SHLVL", "_", "LD_LIBRARY_PATH");
         }
     }
 
@@ -141,7 +143,11 @@ class WorkerPoolTest {
 
     @Test
     void leavesNothingBehindWhenItsParentIsKilled() throws Exception {
-        try (ChildJvm parent = ChildJvm.start("test", Parent.class, List.of(), List.of("-XX:TieredStopAtLevel=1", "-Droot=" + Hdfs.scratchRoot(folder)))) {
+        try (ChildJvm parent = ChildJvm.start(
+                "test",
+                Parent.class,
+                List.of(),
+                List.of("-XX:TieredStopAtLevel=1", "-Droot=" + Hdfs.scratchRoot(folder)))) {
             await(() -> Files.exists(folder.resolve("hangs")));
             ProcessHandle child = parent.process().children().findAny().orElseThrow();
 

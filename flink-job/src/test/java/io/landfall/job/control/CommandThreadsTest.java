@@ -20,13 +20,15 @@ class CommandThreadsTest {
         BlockingWork work = new BlockingWork();
         try {
             CommandThreads threads = new CommandThreads(work);
-            List<Future<Boolean>> blocked = Stream.generate(
-                            () -> threads.of(endless, true).submit(() -> new CountDownLatch(1).await(1, TimeUnit.HOURS)))
+            List<Future<Boolean>> blocked = Stream.generate(() ->
+                            threads.of(endless, true).submit(() -> new CountDownLatch(1).await(1, TimeUnit.HOURS)))
                     .limit(10)
                     .toList();
 
             for (String other : others.split(" ", -1)) {
-                assertThat(threads.of(Verb.valueOf(other), true).submit(() -> other)).as(other).succeedsWithin(Duration.ofMinutes(1));
+                assertThat(threads.of(Verb.valueOf(other), true).submit(() -> other))
+                        .as(other)
+                        .succeedsWithin(Duration.ofMinutes(1));
             }
             assertThat(blocked).noneMatch(Future::isDone);
         } finally {

@@ -39,6 +39,13 @@ class ModulesTest {
                 .should()
                 .dependOnClassesThat(resideInAPackage("io.landfall..").and(resideOutsideOfPackages(packages)))
                 .check(classes);
+        if (module.equals("bot")) { // it has no Hadoop client, and leaves the reading of files to its worker
+            noClasses()
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage("org.apache.hadoop..", "io.landfall.engine.hdfs..")
+                    .check(classes);
+        }
         slices().matching("io.landfall.(**)").should().beFreeOfCycles().check(classes);
     }
 }

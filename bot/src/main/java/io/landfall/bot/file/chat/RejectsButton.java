@@ -32,7 +32,8 @@ public final class RejectsButton implements ButtonAction, DeliveryReaction {
     private final OutgoingMessages messages;
 
     /** Takes its parts. */
-    public RejectsButton(FileStates files, PendingCommands commands, WorkbookOrders workbooks, OutgoingMessages messages) {
+    public RejectsButton(
+            FileStates files, PendingCommands commands, WorkbookOrders workbooks, OutgoingMessages messages) {
         this.files = files;
         this.commands = commands;
         this.workbooks = workbooks;
@@ -81,7 +82,8 @@ public final class RejectsButton implements ButtonAction, DeliveryReaction {
                 WorkbookRequest.path(file, press.texts().language()),
                 press.texts().get("table.correct"));
         Request request = FileCommandButton.request(Verb.REJECTS, file);
-        WorkbookRequest workbook = new WorkbookRequest(file.dataset(), file.fileId(), Optional.empty(), press.texts().language());
+        WorkbookRequest workbook = new WorkbookRequest(
+                file.dataset(), file.fileId(), Optional.empty(), press.texts().language());
         PendingCommand command = PendingCommand.ofTable(press.texts().get("asked.rejects", file.name()), table);
         messages.put(
                 transaction,

@@ -185,6 +185,7 @@ final class ServiceProcesses {
         return metrics.agent(defaults.process("bot", "Telegram bot"), "bot", Setting.PORT_BOT_METRICS)
                 .jars(settings.home().lib("bot"))
                 .main("io.landfall.bot.BotMain")
+                .jvm("-Dlandfall.worker.classpath=" + settings.home().lib("bot") + "/worker/*")
                 .jvm(ProcessDefaults.SMALL)
                 .jvm("-Xms32m", "-Xmx192m")
                 .environment(settings.forBot())

@@ -37,11 +37,15 @@ public final class ListRejects implements Handler {
                 .orElseThrow(() -> new RefusedException(Message.of("command.not-sealed")));
         if (order.isOn(Argument.WORKBOOK)) {
             String language = order.find(Argument.LANGUAGE).orElse("en");
-            return Answer.done(WorkbookRequest.write(hdfs, entry, language, Layout.rejectsWorkbook(dataset, fileId)).summary());
+            return Answer.done(WorkbookRequest.write(hdfs, entry, language, Layout.rejectsWorkbook(dataset, fileId))
+                    .summary());
         }
-        RejectedRows rows = RejectsRequest.of(order.arguments()).read(hdfs, entry, contracts.of(dataset).orElseThrow());
+        RejectedRows rows = RejectsRequest.of(order.arguments())
+                .read(hdfs, entry, contracts.of(dataset).orElseThrow());
         hdfs.write(Layout.rejects(dataset, fileId), Json.bytes(rows));
-        return Answer.done(Message.of("command.rejects").with("rows", rows.all()).with("file", entry.file().name()));
+        return Answer.done(Message.of("command.rejects")
+                .with("rows", rows.all())
+                .with("file", entry.file().name()));
     }
 
     @Override

@@ -359,7 +359,12 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
                 .filteredOn(file -> file.name().equals(name))
                 .extracting(FileStatus::stage)
                 .containsExactly("landed");
-        Said up = cluster.command("up");
+        Said up;
+        try {
+            assertThatRowsOpenWithoutTheJob();
+        } finally {
+            up = cluster.command("up");
+        }
         assertThat(up.exitCode()).as(up.toString()).isZero();
 
         LedgerEntry entry = awaitEntry("climate-daily", name);
@@ -371,18 +376,33 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
         awaitEvent("the delivery of its report", delivered(entry.file()));
     }
 
+    private static void assertThatRowsOpenWithoutTheJob() throws Exception {
+        FileRef file = entry("climate-daily", "weather-more.csv").file();
+        String path = "climate-daily/" + file.fileId();
+        await("the rejected rows", () -> page("/rejects/" + path).contains("value=\"Atlantis;\""));
+        await(
+                "the first rows",
+                () -> page("/rows/" + path + "/" + file.generation()).contains("Seattle"));
+        assertThat(page("/rejects/" + path + "/workbook")).startsWith("PK").contains("xl/workbook.xml");
+        assertThat(cluster.system().table().find("taskmanager")).isEmpty();
+    }
+
+    private static String page(String path) throws IOException, InterruptedException {
+        return HttpClient.newHttpClient()
+                .send(
+                        HttpRequest.newBuilder(cluster.system().pageAddress().resolve(path))
+                                .build(),
+                        BodyHandlers.ofString())
+                .body();
+    }
+
     @Test
     @Order(9)
     void storesRejectedRowsThatAreCorrectedOnThePage() throws Exception {
         LedgerEntry before = entry("climate-daily", "weather-more.csv");
         URI page = cluster.system().pageAddress();
         HttpClient browser = HttpClient.newHttpClient();
-        String table = browser.send(
-                        HttpRequest.newBuilder(page.resolve("/rejects/climate-daily/"
-                                        + before.file().fileId()))
-                                .build(),
-                        BodyHandlers.ofString())
-                .body();
+        String table = page("/rejects/climate-daily/" + before.file().fileId());
         assertThat(table).contains("value=\"Atlantis;\"", "data-row=\"50\"", "aria-invalid=\"true\"");
 
         String corrected = "_file,_generation,_row,location\nweather-more.csv,"
