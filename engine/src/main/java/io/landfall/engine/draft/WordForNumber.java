@@ -26,7 +26,7 @@ final class WordForNumber {
             long others = column.count(Sign.VALUE) - column.count(Sign.NUMBER) - column.count(Sign.MISSING_WORD);
             if (others > 1
                     && others == column.count(Sign.FIRST_WORD)
-                    && 3 * others <= column.count(Sign.NUMBER)
+                    && others <= column.count(Sign.NUMBER)
                     && WORD.matcher(column.firstWord).matches()
                     && !Vocabulary.starts(Vocabulary.Meaning.NUMERAL, column.firstWord)
                     && !ColumnTypes.isCode(column, column.count(Sign.VALUE))

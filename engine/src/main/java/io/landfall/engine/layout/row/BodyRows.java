@@ -142,6 +142,7 @@ public final class BodyRows {
             account.skip(row, Kind.SUBTOTAL);
             totals.mark();
         } else if (isRepeatedHeader(row)) {
+settleBlockTitles();
             settleAsFooter();
             account.skip(row, Kind.REPEATED_HEADER);
             totals.mark();
@@ -292,7 +293,11 @@ public final class BodyRows {
             account.skip(row, Kind.FOOTER);
             return;
         }
-        settleBeforeData();
+        if (!pending.isEmpty() && rows > 0 && isItemBefore(row)) {
+pending.forEach(loose -> add(loose.row()));
+pending.clear();
+}
+settleBeforeData();
         demoteTotal();
         gaps += previous.isPresent() && previous.get().line() + 1 < row.line() ? 1 : 0;
         afterRule = false;
@@ -351,7 +356,24 @@ public final class BodyRows {
                 && 10 * (lone + complete) >= 7L * frame.below().size();
     }
 
-    private void settleAsFooter() throws UnreadableFileException {
+    /** Short lines directly above a repeated header name the next block. */
+private void settleBlockTitles() throws UnreadableFileException {
+if (review.mayReorder() && shape.hasTypes() && pending.stream().allMatch(loose -> 2 * loose.row().size() < shape.width())) {
+for (Loose loose : pending) {
+account.skip(loose.row(), Kind.GROUP_HEADING);
+}
+pending.clear();
+}
+}
+
+/** In an outline, a name at the level of the items around it is an item without figures. */
+private boolean isItemBefore(Row next) {
+return review.mayReorder() && shape.identifying().size() == 1 && next.marks().outline() > 0
+&& !hasHeadings && pending.stream().allMatch(loose -> !loose.isApart() && loose.row().marks().equals(next.marks())
+&& !loose.row().isBlank(shape.identifying().get(0)));
+}
+
+private void settleAsFooter() throws UnreadableFileException {
         boolean begun = afterTotal || hasEnded.orElse(false);
         for (Loose loose : pending) {
             begun |= Remarks.beginsFooter(loose.row(), shape, loose.isApart())

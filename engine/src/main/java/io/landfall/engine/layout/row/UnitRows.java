@@ -57,7 +57,7 @@ public final class UnitRows {
         }
         return (known > 0 && 2 * known >= unknown)
                 || ((unknown > 0 || row.texts().contains("-"))
-                        && !shape.identifying().isEmpty()
+                        && row.extent() > 1 && !shape.identifying().isEmpty()
                         && row.text(shape.identifying().get(0)).isEmpty());
     }
 
