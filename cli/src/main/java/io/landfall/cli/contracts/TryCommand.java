@@ -191,10 +191,16 @@ public final class TryCommand implements Callable<Integer> {
         long rows = shown.equals("all") ? Long.MAX_VALUE : Long.parseLong(shown);
         try {
             Original original = context.file(name).original();
-Inspection first = new InspectContent(declared, Long.MAX_VALUE, answers).inspect(original);
-Optional<DatasetContract> wider = first.growth().isEmpty() ? Optional.empty() : WiderContract.of(ContractReader.complete(context.contractFile(contractName)), first.growth());
-DatasetContract contract = wider.orElse(declared);
-Inspection inspection = wider.isEmpty() ? first : new InspectContent(contract, Long.MAX_VALUE, answers).inspect(original).needing(first.growth());
+            Inspection first = new InspectContent(declared, Long.MAX_VALUE, answers).inspect(original);
+            Optional<DatasetContract> wider = first.growth().isEmpty()
+                    ? Optional.empty()
+                    : WiderContract.of(ContractReader.complete(context.contractFile(contractName)), first.growth());
+            DatasetContract contract = wider.orElse(declared);
+            Inspection inspection = wider.isEmpty()
+                    ? first
+                    : new InspectContent(contract, Long.MAX_VALUE, answers)
+                            .inspect(original)
+                            .needing(first.growth());
             ContractTrial.SourceFile file = context.withCompanions(name, contract, inspection);
             ContractTrial trial = ContractTrial.of(
                     contract, file, FileDates.pinned(contract, file.name(), inspection, answers), rows);

@@ -50,10 +50,10 @@ public record Spelling(
         SERIAL_DATES,
         /** The format begins with ISO 8601, in which the date cells of a sheet are passed on. */
         ISO_CELLS,
-/** Footnote marks beside a number are no part of it. */
-FOOTNOTES,
-/** Amounts name their side of an account, and debits are negative. */
-SIDES
+        /** Footnote marks beside a number are no part of it. */
+        FOOTNOTES,
+        /** Amounts name their side of an account, and debits are negative. */
+        SIDES
     }
 
     /** A spelling that needs no decision on numbers and dates. */

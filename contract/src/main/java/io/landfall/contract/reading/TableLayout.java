@@ -64,7 +64,11 @@ public record TableLayout(
                                             .with("line", first.lines().header()));
         }
         first.total().map(Total::inWords).ifPresent(words::add);
-        if (tables.size() > 1 && !first.syntax().sheet().isEmpty() && tables.stream().anyMatch(table -> table.entry() != first.entry() || !table.syntax().equals(first.syntax()))) {
+        if (tables.size() > 1
+                && !first.syntax().sheet().isEmpty()
+                && tables.stream()
+                        .anyMatch(table -> table.entry() != first.entry()
+                                || !table.syntax().equals(first.syntax()))) {
             words.add(Message.of("layout.more-sheets")
                     .with(
                             "sheets",

@@ -17,11 +17,18 @@ final class DraftDoubts {
     static boolean staysOpen(FileSample file, Questions questions) {
         FileSample.Table table = file.tables().get(0);
         List<ColumnProfile> columns = table.columns();
-        if (!table.found().isGrid() || !columns.stream().map(column -> column.field).toList()
-                .equals(IntStream.range(0, table.found().names().size()).boxed().toList())) {
+        if (!table.found().isGrid()
+                || !columns.stream()
+                        .map(column -> column.field)
+                        .toList()
+                        .equals(IntStream.range(0, table.found().names().size())
+                                .boxed()
+                                .toList())) {
             return false;
         }
-        Optional<UnreadValues.Sign> sign = new UnreadValues(table.found().names(), columns.stream().map(DraftDoubts::kind).toList(),
+        Optional<UnreadValues.Sign> sign = new UnreadValues(
+                        table.found().names(),
+                        columns.stream().map(DraftDoubts::kind).toList(),
                         (field, text) -> columns.get(field).missingWords.contains(text))
                 .among(file.firstRows());
         if (sign.isEmpty()) {
@@ -36,8 +43,13 @@ final class DraftDoubts {
     /** Codes, bounds and amounts in several currencies are understood, and are text on purpose. */
     private static CellKind kind(ColumnProfile column) {
         CellKind kind = ColumnTypes.kind(column);
-        long understood = Stream.of(Sign.NUMBER, Sign.BOUND, Sign.DOTTED, Sign.MISSING_WORD).mapToLong(column::count).sum();
-        return kind == CellKind.TEXT && 10 * understood >= 9 * column.count(Sign.VALUE) && !column.numbers.hasUnclearSides()
-                ? CellKind.EMPTY : kind;
+        long understood = Stream.of(Sign.NUMBER, Sign.BOUND, Sign.DOTTED, Sign.MISSING_WORD)
+                .mapToLong(column::count)
+                .sum();
+        return kind == CellKind.TEXT
+                        && 10 * understood >= 9 * column.count(Sign.VALUE)
+                        && !column.numbers.hasUnclearSides()
+                ? CellKind.EMPTY
+                : kind;
     }
 }

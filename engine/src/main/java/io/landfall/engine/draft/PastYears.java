@@ -37,24 +37,25 @@ final class PastYears {
     static String declared(String yaml, List<ColumnDraft> drafts, DraftColumns columns, FileSample first) {
         int now = first.file().arrivedAt().atOffset(ZoneOffset.UTC).getYear();
         List<ColumnDraft> past = drafts.stream()
-                .filter(draft -> SHORT_YEAR.matcher(draft.type().format()).find() && Vocabulary.occursIn(Meaning.PAST, draft.header()))
+                .filter(draft -> SHORT_YEAR.matcher(draft.type().format()).find()
+                        && Vocabulary.occursIn(Meaning.PAST, draft.header()))
                 .toList();
         if (past.isEmpty()) {
             return yaml;
         }
         ContractEditor editor = new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
         for (ColumnDraft draft : past) {
-            columns.in(first.tables().get(0), draft.name()).ifPresent(column ->
-                    editor.setProperty(editor.column(draft.name()), "landfall.firstYear", column.years.first(column.order, now)));
+            columns.in(first.tables().get(0), draft.name())
+                    .ifPresent(column -> editor.setProperty(
+                            editor.column(draft.name()), "landfall.firstYear", column.years.first(column.order, now)));
         }
         return new String(editor.document(), StandardCharsets.UTF_8);
     }
 
     /** Later files may have older and younger dates, so the unused years are shared between both ends. */
     private int first(DateOrder order, int now) {
-        IntSummaryStatistics years = (order == DateOrder.YMD ? leading : trailing).stream()
-                .map(year -> now - Math.floorMod(now - year, CENTURY))
-                .summaryStatistics();
+        IntSummaryStatistics years = (order == DateOrder.YMD ? leading : trailing)
+                .stream().map(year -> now - Math.floorMod(now - year, CENTURY)).summaryStatistics();
         int earliest = now - CENTURY + 1;
         int centred = (years.getMin() + years.getMax() - CENTURY) / 2 + 1;
         return Math.max(earliest, Math.min(centred, earliest + ColumnType.YEARS_AHEAD));

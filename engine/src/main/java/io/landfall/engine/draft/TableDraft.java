@@ -48,9 +48,9 @@ final class TableDraft {
             open.add(Question.Kind.DECIMAL.topic(""));
         }
         if (DraftDoubts.staysOpen(files.get(0), questions)) {
-open.add(UnreadValues.TOPIC);
-}
-DraftWriter writer = new DraftWriter(
+            open.add(UnreadValues.TOPIC);
+        }
+        DraftWriter writer = new DraftWriter(
                 files.stream().map(file -> FileKind.of(file.name())).toList(),
                 first,
                 TitleUnit.usual(files.stream()
@@ -68,7 +68,11 @@ DraftWriter writer = new DraftWriter(
                 ContractDraft.read(writer.write(dataset, title, drafts, columns.leftOut(), Optional.empty()));
         List<SeenFile> seen =
                 files.stream().map(file -> new SeenFile(file, columns, plain)).toList();
-        String yaml = PastYears.declared(writer.write(dataset, title, drafts, columns.leftOut(), monthColumn(plain, seen.get(0))), drafts, columns, files.get(0));
+        String yaml = PastYears.declared(
+                writer.write(dataset, title, drafts, columns.leftOut(), monthColumn(plain, seen.get(0))),
+                drafts,
+                columns,
+                files.get(0));
         boolean isRecording = plain.report()
                 .filter(report -> report.form().startsWith("recording"))
                 .isPresent();

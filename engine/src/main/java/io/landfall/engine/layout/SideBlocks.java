@@ -15,16 +15,28 @@ final class SideBlocks {
     /** Its blocks from left to right; none if the sheet has one table, or different ones. */
     static List<SheetHead> of(SheetHead head) throws IOException {
         List<String> names = head.frame().names();
-        List<Integer> named = IntStream.range(0, names.size()).filter(field -> !names.get(field).isEmpty()).boxed().toList();
+        List<Integer> named = IntStream.range(0, names.size())
+                .filter(field -> !names.get(field).isEmpty())
+                .boxed()
+                .toList();
         List<String> keys = named.stream().map(names::get).map(HeaderKey::of).toList();
         int width = keys.isEmpty() ? 0 : keys.subList(1, keys.size()).indexOf(keys.get(0)) + 1;
-        if (width < 2 || keys.size() % width != 0 || !keys.subList(width, keys.size()).equals(keys.subList(0, keys.size() - width))) {
+        if (width < 2
+                || keys.size() % width != 0
+                || !keys.subList(width, keys.size()).equals(keys.subList(0, keys.size() - width))) {
             return List.of();
         }
         List<SheetHead> blocks = new ArrayList<>();
         for (int at = 0; at < named.size(); at += width) {
-            SheetHead block = head.only(at == 0 ? 0 : named.get(at), at + width < named.size() ? named.get(at + width) : names.size(), at == 0 ? head.margin() : List.of());
-            boolean isApart = at > 0 && SideTables.isGap(head, head.columns().get(named.get(at - 1)), head.columns().get(named.get(at)));
+            SheetHead block = head.only(
+                    at == 0 ? 0 : named.get(at),
+                    at + width < named.size() ? named.get(at + width) : names.size(),
+                    at == 0 ? head.margin() : List.of());
+            boolean isApart = at > 0
+                    && SideTables.isGap(
+                            head,
+                            head.columns().get(named.get(at - 1)),
+                            head.columns().get(named.get(at)));
             if (at > 0 && !continues(block, blocks.get(blocks.size() - 1), isApart)) {
                 return List.of();
             }
@@ -42,10 +54,17 @@ final class SideBlocks {
         }
         String last = before.get(before.size() - 1);
         boolean countsOn = last.matches("\\d{1,9}") && after.get(0).equals(String.valueOf(Integer.parseInt(last) + 1));
-        return countsOn || (isApart && after.size() <= before.size() + 1 && before.stream().filter(cell -> !cell.equals(last)).noneMatch(Set.copyOf(after)::contains) && !after.get(0).equals(before.get(0)));
+        return countsOn
+                || (isApart
+                        && after.size() <= before.size() + 1
+                        && before.stream().filter(cell -> !cell.equals(last)).noneMatch(Set.copyOf(after)::contains)
+                        && !after.get(0).equals(before.get(0)));
     }
 
     private static List<String> firstCells(SheetHead block) {
-        return block.frame().below().stream().filter(row -> row.filled() > 1 && Totals.labelField(row) < 0).map(row -> row.texts().get(0)).toList();
+        return block.frame().below().stream()
+                .filter(row -> row.filled() > 1 && Totals.labelField(row) < 0)
+                .map(row -> row.texts().get(0))
+                .toList();
     }
 }

@@ -26,14 +26,16 @@ final class JoinedTexts implements BatchReader {
     private final Map<Integer, Map<Long, String>> texts;
 
     private JoinedTexts(BatchReader rows, Charset charset, Map<Integer, Map<Long, String>> texts) {
-this.texts = texts;
+        this.texts = texts;
         this.rows = rows;
         this.charset = charset;
     }
 
     /** Whether the rows of a range need this. */
     static boolean isNeededBy(RangeContext context) {
-        return context.table().filter(table -> !table.lines().continued().isEmpty()).isPresent();
+        return context.table()
+                .filter(table -> !table.lines().continued().isEmpty())
+                .isPresent();
     }
 
     /** Opens a reader. */
@@ -49,7 +51,8 @@ this.texts = texts;
         return new JoinedTexts(rows.open(), Charset.forName(context.dialect().charset()), texts);
     }
 
-    private static Map<Integer, Map<Long, String>> collect(RangeContext context, Container container) throws IOException {
+    private static Map<Integer, Map<Long, String>> collect(RangeContext context, Container container)
+            throws IOException {
         Table table = context.table().orElseThrow();
         SkippedLines continued = new SkippedLines(table.lines().continued());
         SkippedLines skipped = new SkippedLines(table.lines().skipped());
@@ -63,8 +66,11 @@ this.texts = texts;
             }
             for (int field = 0; continued.contains(row.line()) && field < context.fields(); field++) {
                 if (context.columnOfField()[field] >= 0 && !row.isBlank(field)) {
-                    Map<Long, String> column = texts.computeIfAbsent(context.columnOfField()[field], any -> new HashMap<>());
-                    column.put(head[0].line(), column.getOrDefault(head[0].line(), head[0].text(field)) + " " + row.text(field));
+                    Map<Long, String> column =
+                            texts.computeIfAbsent(context.columnOfField()[field], any -> new HashMap<>());
+                    column.put(
+                            head[0].line(),
+                            column.getOrDefault(head[0].line(), head[0].text(field)) + " " + row.text(field));
                 }
             }
             return true;
@@ -74,9 +80,18 @@ this.texts = texts;
 
     private static Grid body(RangeContext context, Container container, Table table) throws IOException {
         return context.isDelimited()
-                ? new TextSource(() -> container.open(table.entry()), context.charset(), table.syntax(), context.contract().csv()).grid(context.range().firstLine())
-                : Formats.book(context.format(), container, table.entry()).sheet(table.syntax().place())
-                        .grid(IntStream.range(0, context.fields()).toArray(), table.lines().body(), true);
+                ? new TextSource(
+                                () -> container.open(table.entry()),
+                                context.charset(),
+                                table.syntax(),
+                                context.contract().csv())
+                        .grid(context.range().firstLine())
+                : Formats.book(context.format(), container, table.entry())
+                        .sheet(table.syntax().place())
+                        .grid(
+                                IntStream.range(0, context.fields()).toArray(),
+                                table.lines().body(),
+                                true);
     }
 
     @Override

@@ -93,7 +93,8 @@ public final class SplitReader implements BatchReader {
 
     /** Opens a range of a file that is read through its container. */
     static BatchReader open(RangeContext context, Container container, BatchPool pool) throws IOException {
-        return Unpivoted.of(context, pool, wide -> JoinedTexts.of(wide, container, () -> records(wide, container, pool)));
+        return Unpivoted.of(
+                context, pool, wide -> JoinedTexts.of(wide, container, () -> records(wide, container, pool)));
     }
 
     private static BatchReader records(RangeContext context, Container container, BatchPool pool) throws IOException {

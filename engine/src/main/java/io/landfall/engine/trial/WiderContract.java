@@ -22,10 +22,15 @@ public final class WiderContract {
         }
         ContractEditor editor = new ContractEditor(document);
         try {
-            Edits.apply(needs.stream()
-                    .filter(need -> need.kind() == Growth.Kind.TYPE || need.kind() == Growth.Kind.FORMAT)
-                    .map(need -> Edit.of(need.subject(), need.kind() == Growth.Kind.TYPE ? Attribute.TYPE : Attribute.FORMAT, need.value()))
-                    .toList(), editor);
+            Edits.apply(
+                    needs.stream()
+                            .filter(need -> need.kind() == Growth.Kind.TYPE || need.kind() == Growth.Kind.FORMAT)
+                            .map(need -> Edit.of(
+                                    need.subject(),
+                                    need.kind() == Growth.Kind.TYPE ? Attribute.TYPE : Attribute.FORMAT,
+                                    need.value()))
+                            .toList(),
+                    editor);
             return Optional.of(editor.contract());
         } catch (InvalidEditException | InvalidContractException e) {
             return Optional.empty(); // the job keeps such a contract too, and the rejected rows say what it lacks

@@ -21,8 +21,8 @@ public enum NumberAffix {
     private static final String CLOSED = "⁽?" + RAISED + "{1,2}(?:, ?" + RAISED + "{1,2})*[⁾)]";
 
     /** Two raised digits alone may be cents. */
-    private static final String MARK =
-            "(?:" + CLOSED + "|" + RAISED + "(?!" + RAISED + ")|\\*{1,3}+(?!\\*)|[†‡ᵃᵇᶜᵈᵉᵖʳ]|\\[(?:\\d\\d?|[a-z])]|(?<=\\h)\\d\\))";
+    private static final String MARK = "(?:" + CLOSED + "|" + RAISED + "(?!" + RAISED
+            + ")|\\*{1,3}+(?!\\*)|[†‡ᵃᵇᶜᵈᵉᵖʳ]|\\[(?:\\d\\d?|[a-z])]|(?<=\\h)\\d\\))";
 
     private static final Pattern MARKED =
             Pattern.compile("^" + CLOSED + "\\h?|(?<=[\\d%)\\p{Sc}])\\h?" + MARK + "(?:[,;]?\\h?" + MARK + "){0,3}$");

@@ -55,9 +55,9 @@ public record SpelledValue(ColumnType type, Spelling spelling) {
     /** A number. */
     public Optional<BigDecimal> number(String text) {
         return WrittenNumber.of(text).flatMap(number -> {
-if (!number.affix().isReadBy(spelling.traits())) {
-return Optional.empty();
-}
+            if (!number.affix().isReadBy(spelling.traits())) {
+                return Optional.empty();
+            }
             if (number.isPercent() && spelling.traits().contains(Trait.PERCENT_FRACTION)) {
                 return number.value(spelling.decimal()).map(points -> points.movePointLeft(2));
             }

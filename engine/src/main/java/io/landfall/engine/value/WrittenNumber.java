@@ -21,18 +21,18 @@ public record WrittenNumber(String withPoint, String withComma, String symbol, N
     private static final Pattern EXPONENT = Pattern.compile("[eE][-+−]?\\d{1,3}");
 
     /** Without an affix. */
-public WrittenNumber(String withPoint, String withComma, String symbol) {
-this(withPoint, withComma, symbol, NumberAffix.NONE);
-}
+    public WrittenNumber(String withPoint, String withComma, String symbol) {
+        this(withPoint, withComma, symbol, NumberAffix.NONE);
+    }
 
-/** Reads a text without spaces around it. */
+    /** Reads a text without spaces around it. */
     public static Optional<WrittenNumber> of(String text) {
-Optional<WrittenNumber> plain = plain(text);
-return plain.isPresent() ? plain : NumberAffix.number(text);
-}
+        Optional<WrittenNumber> plain = plain(text);
+        return plain.isPresent() ? plain : NumberAffix.number(text);
+    }
 
-/** The same, unless it has an affix. */
-public static Optional<WrittenNumber> plain(String text) {
+    /** The same, unless it has an affix. */
+    public static Optional<WrittenNumber> plain(String text) {
         if (!text.isEmpty() && text.charAt(text.length() - 1) >= '０' && text.charAt(text.length() - 1) <= '９') {
             return plain(Normalizer.normalize(text, Normalizer.Form.NFKC));
         }
@@ -103,11 +103,11 @@ public static Optional<WrittenNumber> plain(String text) {
     }
 
     WrittenNumber with(NumberAffix found) {
-boolean negative = found == NumberAffix.DEBIT;
-return new WrittenNumber(signed(withPoint, negative), signed(withComma, negative), symbol, found);
-}
+        boolean negative = found == NumberAffix.DEBIT;
+        return new WrittenNumber(signed(withPoint, negative), signed(withComma, negative), symbol, found);
+    }
 
-private static String signed(String value, boolean negative) {
+    private static String signed(String value, boolean negative) {
         return negative && !value.isEmpty() ? "-" + value : value;
     }
 

@@ -17,7 +17,7 @@ class GuessedHeaderTest {
         Shop,1,2,3~a,5.5,7.1,2.2~b,6.5,8.1,1.2             | 2 | Shop,1,2,3
         Station,27612~~name,value~a,1~b,2~c,3              | 3 | name,value
         name,age,town~Ann,unknown,Ely~Bo,3,Rye~Cy,4,Ayr    | 3 | name,age,town
-        x,y~1,2~lost,lost~3,4~5,6~7,8                      | 5 | x,y
+        x,y~1,2~lost,lost~3,4~5,6~7,8~9,1~2,3~4,5~6,7~8,9                      | 10 | x,y
         No;Name;Sum~1;2;3~1;a;5~2;b;7                      | 2 | No,Name,Sum
         log,7,a,b~at,u,t~TS,V,°C~,Min,Avg~08:00,1,2~09:00,3,4 | 2 | at,u,t
         08:00,1,~09:00,3,~10:00,4,5                        | 3 | column_1,column_2,column_3

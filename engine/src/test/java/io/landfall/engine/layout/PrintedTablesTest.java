@@ -42,11 +42,15 @@ class PrintedTablesTest {
     private static byte[] written(List<List<String>> lines, String form) throws IOException {
         if (form.equals("sheet")) {
             WrittenBook book = new WrittenBook().sheet("A");
-            lines.forEach(line -> book.row(line.stream().map(cell -> cell.matches("[\\d.]+") ? (Object) Double.valueOf(cell) : cell).toArray()));
+            lines.forEach(line -> book.row(line.stream()
+                    .map(cell -> cell.matches("[\\d.]+") ? (Object) Double.valueOf(cell) : cell)
+                    .toArray()));
             return book.xlsx();
         }
         return Reading.utf8(lines.stream()
-                .map(line -> form.equals("aligned") ? "%-12s%-30s%-6s%14s".formatted(line.toArray()).stripTrailing() : String.join(";", line))
+                .map(line -> form.equals("aligned")
+                        ? "%-12s%-30s%-6s%14s".formatted(line.toArray()).stripTrailing()
+                        : String.join(";", line))
                 .collect(Collectors.joining("\n", "", "\n")));
     }
 
@@ -68,7 +72,10 @@ class PrintedTablesTest {
     void leavesOutWhatStandsBetweenPages(String form, String page, String carried, String brought) throws IOException {
         Reading read = drafted(written(statement(page, carried, brought), form));
 
-        assertThat(read.rows()).hasSize(15).startsWith("2025-05-11|City water|card|100.25").endsWith("2025-05-25|Bakery|card|1500.25");
+        assertThat(read.rows())
+                .hasSize(15)
+                .startsWith("2025-05-11|City water|card|100.25")
+                .endsWith("2025-05-25|Bakery|card|1500.25");
         assertThat(read.rejected()).isZero();
         assertThat(read.notes()).anyMatch(note -> note.contains("it agrees"));
     }
@@ -89,21 +96,31 @@ class PrintedTablesTest {
         lines.addAll(5, List.of(List.of("", "für Mai", "", ""), List.of("", "Ref 77", "", "")));
         byte[] file = written(lines, form);
 
-        assertThat(Reading.answered(draft(file), file, 0).rows()).hasSize(15)
-                .contains("2025-05-11|City water für Mai Ref 77|card|100.25", "2025-05-15|Bakery on the quay|card|500.25");
+        assertThat(Reading.answered(draft(file), file, 0).rows())
+                .hasSize(15)
+                .contains(
+                        "2025-05-11|City water für Mai Ref 77|card|100.25",
+                        "2025-05-15|Bakery on the quay|card|500.25");
     }
 
     @Test
     void joinsLinesAcrossRangesAndOnlyWarnsUnderAnOlderContract() throws IOException {
         String text = Sales.HEADER + "2025-03-01,North,3,10.50\n,gate,,\n,two,,\n".repeat(7);
 
-        assertThat(Reading.answered(draft(Reading.utf8(text)), text, 0).rows()).hasSize(7).containsOnly("2025-03-01|North gate two|3|10.50");
+        assertThat(Reading.answered(draft(Reading.utf8(text)), text, 0).rows())
+                .hasSize(7)
+                .containsOnly("2025-03-01|North gate two|3|10.50");
         assertThat(Reading.of(Sales.ASK, text).notes()).anyMatch(note -> note.contains("continue the row above"));
     }
 
     private static byte[] sideBySide(String third, String fourth) throws IOException {
-        return new WrittenBook().sheet("A").row("Seed", "Grams", "", "Seed", "Grams")
-                .row("dill", 20, "", third, 7.5).row("kale", 35, "", fourth, 12).row("leek", 8).xlsx();
+        return new WrittenBook()
+                .sheet("A")
+                .row("Seed", "Grams", "", "Seed", "Grams")
+                .row("dill", 20, "", third, 7.5)
+                .row("kale", 35, "", fourth, 12)
+                .row("leek", 8)
+                .xlsx();
     }
 
     @Test
@@ -111,6 +128,7 @@ class PrintedTablesTest {
         byte[] file = sideBySide("mint", "okra");
 
         assertThat(SecondLookTest.names(drafted(file))).isEqualTo("dill kale leek mint okra");
-        assertThat(Reading.question(draft(file), sideBySide("dill", "kale")).subject()).isEqualTo("beside");
+        assertThat(Reading.question(draft(file), sideBySide("dill", "kale")).subject())
+                .isEqualTo("beside");
     }
 }

@@ -25,7 +25,7 @@ final class HtmlRows {
 
     private static final int MAX_NUMBER_LENGTH = 64;
 
-private final BookBuilder book;
+    private final BookBuilder book;
 
     /** The cells that reach into later rows, and their columns. */
     private final Queue<Sheet.Merge> spans = new PriorityQueue<>(Comparator.comparingInt(Sheet.Merge::bottom));
@@ -113,25 +113,25 @@ private final BookBuilder book;
     }
 
     private static String text(Element cell) {
-String text = cell.text();
-if (text.length() > MAX_NUMBER_LENGTH || cell.firstElementChild() == null) {
-return text;
-}
-BitSet raised = new BitSet();
-int end = 0;
-for (TextNode node : cell.nodeStream(TextNode.class).toList()) {
-String run = node.text().strip();
-int start = run.isEmpty() ? -1 : text.indexOf(run, end);
-if (start >= 0) {
-end = start + run.length();
-Node parent = node.parent();
-raised.set(start, end, parent instanceof Element around && around.closest("sup") != null);
-}
-}
-return Superscripts.shown(text, raised);
-}
+        String text = cell.text();
+        if (text.length() > MAX_NUMBER_LENGTH || cell.firstElementChild() == null) {
+            return text;
+        }
+        BitSet raised = new BitSet();
+        int end = 0;
+        for (TextNode node : cell.nodeStream(TextNode.class).toList()) {
+            String run = node.text().strip();
+            int start = run.isEmpty() ? -1 : text.indexOf(run, end);
+            if (start >= 0) {
+                end = start + run.length();
+                Node parent = node.parent();
+                raised.set(start, end, parent instanceof Element around && around.closest("sup") != null);
+            }
+        }
+        return Superscripts.shown(text, raised);
+    }
 
-private static int span(Element cell, String name) {
+    private static int span(Element cell, String name) {
         String span = cell.attr(name).strip();
         return SPAN.matcher(span).matches() ? Integer.parseInt(span) : 1;
     }

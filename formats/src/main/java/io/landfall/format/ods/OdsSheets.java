@@ -138,7 +138,7 @@ final class OdsSheets {
     private Optional<String> paragraphs() throws IOException {
         StringBuilder text = new StringBuilder();
         BitSet raised = new BitSet();
-String between = "";
+        String between = "";
         while (xml.next() && xml.isStart()) {
             if (xml.starts("p") || xml.starts("h")) {
                 paragraph(text.append(between), raised);
@@ -151,15 +151,15 @@ String between = "";
     }
 
     private void paragraph(StringBuilder text, BitSet raised) throws IOException {
-boolean isRaised = false;
+        boolean isRaised = false;
         int depth = xml.depth();
         while (xml.depth() >= depth) {
             int from = text.length();
-xml.next(text, BookBuilder.MAX_CELL);
-raised.set(from, text.length(), isRaised);
-if (xml.starts("span") || xml.ends("span")) {
-isRaised = xml.isStart() && styles.raises(attribute("style-name"));
-} else if (xml.starts("annotation")) {
+            xml.next(text, BookBuilder.MAX_CELL);
+            raised.set(from, text.length(), isRaised);
+            if (xml.starts("span") || xml.ends("span")) {
+                isRaised = xml.isStart() && styles.raises(attribute("style-name"));
+            } else if (xml.starts("annotation")) {
                 xml.text(0);
             } else if (xml.starts("s")) {
                 text.append(" ".repeat(Math.min(BookBuilder.MAX_CELL + 1, xml.count("c", 1))));

@@ -27,20 +27,21 @@ final class OdsStyles {
     private final Map<String, TextStyle> texts = new HashMap<>();
     private final Set<String> hidden = new HashSet<>();
     private final Set<String> raised = new HashSet<>();
-private String current = "";
+    private String current = "";
 
     /** Looks at the current tag. */
     void see(XmlPartReader xml) throws IOException {
-        if (!xml.isStart() || formats.size() + formatOfStyle.size() + hidden.size() + texts.size() + raised.size() > MAX_STYLES) {
+        if (!xml.isStart()
+                || formats.size() + formatOfStyle.size() + hidden.size() + texts.size() + raised.size() > MAX_STYLES) {
             return;
         }
         if (xml.name().endsWith("style")) {
             current = name(xml, "name");
         }
         if (xml.starts("text-properties") && name(xml, "text-position").matches("(super|[1-9]).*")) {
-raised.add(current);
-}
-if (xml.starts("style")) {
+            raised.add(current);
+        }
+        if (xml.starts("style")) {
             String own = name(xml, "data-style-name");
             formatOfStyle.put(
                     current, own.isEmpty() ? formatOfStyle.getOrDefault(name(xml, "parent-style-name"), "") : own);
@@ -92,10 +93,10 @@ if (xml.starts("style")) {
     }
 
     boolean raises(String style) {
-return raised.contains(style);
-}
+        return raised.contains(style);
+    }
 
-boolean hides(String style) {
+    boolean hides(String style) {
         return hidden.contains(style);
     }
 

@@ -16,20 +16,20 @@ public interface Grid {
     void read(Taker taker) throws IOException;
 
     /** Its records, and then those of another. */
-default Grid followedBy(Grid next) {
-return taker -> {
-boolean[] wanted = {true};
-read(row -> {
-wanted[0] = taker.take(row);
-return wanted[0];
-});
-if (wanted[0]) {
-next.read(taker);
-}
-};
-}
+    default Grid followedBy(Grid next) {
+        return taker -> {
+            boolean[] wanted = {true};
+            read(row -> {
+                wanted[0] = taker.take(row);
+                return wanted[0];
+            });
+            if (wanted[0]) {
+                next.read(taker);
+            }
+        };
+    }
 
-/** The first rows, within limits of rows and cells. A hundred characters count as one more cell. */
+    /** The first rows, within limits of rows and cells. A hundred characters count as one more cell. */
     default List<Row> first(int maxRows, int maxCells) throws IOException {
         List<Row> rows = new ArrayList<>();
         long[] cells = {0};

@@ -6,6 +6,7 @@ import io.landfall.format.sheet.BookBuilder;
 import io.landfall.format.sheet.BookFormat;
 import io.landfall.format.sheet.NumberStyle;
 import io.landfall.format.sheet.SharedTexts;
+import io.landfall.format.sheet.Superscripts;
 import io.landfall.format.sheet.TextStyle;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.EOFException;
@@ -92,6 +93,7 @@ final class XlsRecords {
     private final BitSet hidden = new BitSet();
     private final Map<Integer, Integer> outlines = new HashMap<>();
     private final BitSet boldFonts = new BitSet();
+    private final BitSet raisedFonts = new BitSet();
     private final List<TextStyle> textStyles = new ArrayList<>();
     private final SharedTexts strings = new SharedTexts();
     private long lastPlace = -1;
@@ -180,14 +182,27 @@ final class XlsRecords {
         int count = in.readInt();
         while (strings.count() < count
                 && (in.remaining() > 0 || (in.hasNextRecord() && in.getNextSid() == ContinueRecord.sid))) {
-            strings.add(new UnicodeString(in).getString());
+            strings.add(shown(new UnicodeString(in)));
         }
     }
 
-    /** The weight is the fourth of its numbers. No font has the index 4. */
+    private String shown(UnicodeString text) {
+        BitSet raised = new BitSet();
+        int length = text.getString().length();
+        for (int run = 0; !raisedFonts.isEmpty() && run < text.getFormatRunCount(); run++) {
+            raised.set(
+                    Math.min(length, Short.toUnsignedInt(text.getFormatRun(run).getCharacterPos())),
+                    length,
+                    raisedFonts.get(Short.toUnsignedInt(text.getFormatRun(run).getFontIndex())));
+        }
+        return Superscripts.shown(text.getString(), raised);
+    }
+
+    /** The weight is the fourth of its numbers, and the script the fifth. No font has the index 4. */
     private void readFont(RecordInputStream in) {
         if (fonts < MAX_STYLES) {
             boldFonts.set(fonts, in.remaining() >= Long.BYTES && (in.readLong() >>> 48) >= BOLD_WEIGHT);
+            raisedFonts.set(fonts, in.remaining() >= Short.BYTES && in.readShort() == FontRecord.SS_SUPER);
             fonts += fonts == 3 ? 2 : 1;
         }
     }

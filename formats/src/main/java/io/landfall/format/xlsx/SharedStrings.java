@@ -45,23 +45,23 @@ final class SharedStrings {
      */
     static String text(XmlPartReader xml, String element) throws IOException {
         StringBuilder text = new StringBuilder();
-BitSet raised = new BitSet();
-boolean isRaised = false;
+        BitSet raised = new BitSet();
+        boolean isRaised = false;
         while (!xml.ends(element)) {
             if (!xml.next()) {
                 throw new IOException("its XML ends in the middle");
             }
             if (xml.starts("rPh")) {
                 skip(xml, "rPh");
-} else if (xml.starts("r") || xml.starts("vertAlign")) {
-isRaised = xml.attribute("val").orElse("").equals("superscript");
+            } else if (xml.starts("r") || xml.starts("vertAlign")) {
+                isRaised = xml.attribute("val").orElse("").equals("superscript");
             } else if (xml.starts("t")) {
                 String run = xml.text(SharedTexts.MAX_LENGTH).orElseThrow(SharedTexts::tooLong);
                 if (run.length() > SharedTexts.MAX_LENGTH - text.length()) {
                     throw SharedTexts.tooLong();
                 }
                 raised.set(text.length(), text.length() + run.length(), isRaised);
-text.append(run);
+                text.append(run);
             }
         }
         return unescaped(Superscripts.shown(text.toString(), raised));

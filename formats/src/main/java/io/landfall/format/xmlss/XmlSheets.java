@@ -122,13 +122,13 @@ final class XmlSheets {
     private void data(NumberStyle shown) throws IOException {
         String type = xml.attribute("Type").orElse("");
         StringBuilder text = new StringBuilder();
-BitSet raised = new BitSet();
-boolean isRaised = false;
+        BitSet raised = new BitSet();
+        boolean isRaised = false;
         for (int depth = xml.depth(); xml.depth() >= depth; ) {
             int from = text.length();
-xml.next(text, BookBuilder.MAX_CELL);
-raised.set(from, text.length(), isRaised);
-isRaised = xml.starts("Sup") || (isRaised && !xml.ends("Sup"));
+            xml.next(text, BookBuilder.MAX_CELL);
+            raised.set(from, text.length(), isRaised);
+            isRaised = xml.starts("Sup") || (isRaised && !xml.ends("Sup"));
         }
         if (text.length() > BookBuilder.MAX_CELL) {
             throw book.longCell();

@@ -29,23 +29,28 @@ final class AlignedColumns {
                 .filter(line ->
                         line.length() < MAX_LINE_LENGTH && line.strip().contains("  ") && line.indexOf('\t') < 0)
                 .toList();
-        if (table.size() > 2 && lines.stream().anyMatch(line -> line.startsWith("\f") || PageBreaks.hasPageNumber(line))) {
-List<String> printed = table.stream().filter(AlignedColumns::keepsToColumns).toList();
-if (printed.size() > 2 && 4 * printed.size() >= lines.size()) {
-return between(printed);
-}
-}
-return table.size() < 2 || 2 * table.size() < lines.size() ? Optional.empty() : between(table);
-}
+        if (table.size() > 2
+                && lines.stream().anyMatch(line -> line.startsWith("\f") || PageBreaks.hasPageNumber(line))) {
+            List<String> printed =
+                    table.stream().filter(AlignedColumns::keepsToColumns).toList();
+            if (printed.size() > 2 && 4 * printed.size() >= lines.size()) {
+                return between(printed);
+            }
+        }
+        return table.size() < 2 || 2 * table.size() < lines.size() ? Optional.empty() : between(table);
+    }
 
-/** The headers and footers of printed pages run across the columns. */
-private static boolean keepsToColumns(String line) {
-String[] parts = line.strip().split(" {2,}", -1);
-return parts.length > 2 && !line.startsWith("\f") && !PageBreaks.hasPageNumber(line)
-&& (Character.isDigit(parts[0].charAt(0)) || !(line.contains(": ") || Vocabulary.occursIn(Meaning.CARRIED, line)));
-}
+    /** The headers and footers of printed pages run across the columns. */
+    private static boolean keepsToColumns(String line) {
+        String[] parts = line.strip().split(" {2,}", -1);
+        return parts.length > 2
+                && !line.startsWith("\f")
+                && !PageBreaks.hasPageNumber(line)
+                && (Character.isDigit(parts[0].charAt(0))
+                        || !(line.contains(": ") || Vocabulary.occursIn(Meaning.CARRIED, line)));
+    }
 
-private static Optional<Syntax> between(List<String> table) {
+    private static Optional<Syntax> between(List<String> table) {
         int[] used = new int[table.stream().mapToInt(String::length).max().orElse(0)];
         for (String line : table) {
             for (int at = 0; at < line.length(); at++) {

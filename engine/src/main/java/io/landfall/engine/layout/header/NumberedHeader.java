@@ -22,9 +22,9 @@ final class NumberedHeader {
     private static final int LAST_YEAR = 2100;
 
     /** So many numbers are not in order by chance. */
-private static final int MANY = 8;
+    private static final int MANY = 8;
 
-private NumberedHeader() {}
+    private NumberedHeader() {}
 
     /** Whether a row has years, even steps, or integers in order above fractions. */
     static boolean isCertain(List<Row> rows, int at, RowShape shape) {
@@ -35,19 +35,24 @@ private NumberedHeader() {}
         if (isUnusual(rows, at, shape, each -> each.stream().allMatch(NumberedHeader::isYear))) {
             return true;
         }
-        return namesAColumn(rows.get(at), shape) || (isPossible(rows, at, shape) && shape.kinds().get(0) != CellKind.TIME
-                && CellKind.of(rows.get(at).text(0)) != CellKind.NUMBER
-                && (isUnusual(rows, at, shape, each -> each.stream().allMatch(number -> number.scale() == 0))
-                        || numbers.size() >= MANY
-|| (numbers.size() > 3 && steps(numbers).size() == 1)));
-}
+        return namesAColumn(rows.get(at), shape)
+                || (isPossible(rows, at, shape)
+                        && shape.kinds().get(0) != CellKind.TIME
+                        && CellKind.of(rows.get(at).text(0)) != CellKind.NUMBER
+                        && (isUnusual(rows, at, shape, each -> each.stream().allMatch(number -> number.scale() == 0))
+                                || numbers.size() >= MANY
+                                || (numbers.size() > 3 && steps(numbers).size() == 1)));
+    }
 
-/** Whether a row has a word above a column of times, and numbers in order, as the depths of a profile are. */
-static boolean namesAColumn(Row row, RowShape shape) {
-int time = shape.kinds().indexOf(CellKind.TIME);
-String name = time < 0 ? "" : row.text(time);
-return Vocabulary.occursIn(Meaning.TIME, name) && !name.endsWith(":") && row.filled() >= shape.used() && isOrdered(numbers(row, shape));
-}
+    /** Whether a row has a word above a column of times, and numbers in order, as the depths of a profile are. */
+    static boolean namesAColumn(Row row, RowShape shape) {
+        int time = shape.kinds().indexOf(CellKind.TIME);
+        String name = time < 0 ? "" : row.text(time);
+        return Vocabulary.occursIn(Meaning.TIME, name)
+                && !name.endsWith(":")
+                && row.filled() >= shape.used()
+                && isOrdered(numbers(row, shape));
+    }
 
     /** Whether a row without a time has three numbers or more in order, unlike the rows below. */
     static boolean isPossible(List<Row> rows, int at, RowShape shape) {
@@ -55,16 +60,25 @@ return Vocabulary.occursIn(Meaning.TIME, name) && !name.endsWith(":") && row.fil
         return numbers(row, shape).size() >= 3
                 && row.texts().stream().noneMatch(text -> CellKind.of(text) == CellKind.TIME)
                 && (isUnusual(rows, at, shape, NumberedHeader::isOrdered) || isScale(rows, at, shape));
-}
+    }
 
-/** The values of a spectrum may be in order too, but they lie far from its wavelengths. */
-private static boolean isScale(List<Row> rows, int at, RowShape shape) {
-List<BigDecimal> numbers = numbers(rows.get(at), shape);
-double least = numbers.stream().mapToDouble(number -> Math.abs(number.doubleValue())).min().orElse(0);
-return isOrdered(numbers) && Totals.labelField(rows.get(at)) < 0
-&& (isUnusual(rows, at, shape, each -> each.stream().allMatch(number -> number.scale() == 0))
-|| isUnusual(rows, at, shape, each -> each.stream().anyMatch(number -> 100 * Math.abs(number.doubleValue()) > least)));
-}
+    /** The values of a spectrum may be in order too, but they lie far from its wavelengths. */
+    private static boolean isScale(List<Row> rows, int at, RowShape shape) {
+        List<BigDecimal> numbers = numbers(rows.get(at), shape);
+        double least = numbers.stream()
+                .mapToDouble(number -> Math.abs(number.doubleValue()))
+                .min()
+                .orElse(0);
+        return isOrdered(numbers)
+                && Totals.labelField(rows.get(at)) < 0
+                && (isUnusual(rows, at, shape, each -> each.stream().allMatch(number -> number.scale() == 0))
+                        || isUnusual(
+                                rows,
+                                at,
+                                shape,
+                                each -> each.stream()
+                                        .anyMatch(number -> 100 * Math.abs(number.doubleValue()) > least)));
+    }
 
     private static boolean isUnusual(List<Row> rows, int at, RowShape shape, Predicate<List<BigDecimal>> property) {
         List<List<BigDecimal>> below = RowShape.spread(rows.subList(at + 1, rows.size())).stream()

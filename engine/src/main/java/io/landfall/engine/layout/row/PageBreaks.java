@@ -31,8 +31,9 @@ public final class PageBreaks {
     private static final int MAX_BREAK = 40;
     private static final int MAX_LENGTH = 400;
     private static final int MAX_LINES = 200_000;
-    private static final Pattern NUMBER = Pattern.compile("(?iu)(?<!\\p{L})(?:" + String.join("|", new TreeSet<>(Vocabulary.of(Meaning.PAGE)))
-            + ")[.:]?\\s*(?:№|no\\.?)?\\s*\\d{1,4}(?<count>\\s*(?:/|of|из|von)\\s*\\d{1,4})?(?![\\d.,])|^[-–] \\d{1,4} [-–]$");
+    private static final Pattern NUMBER = Pattern.compile(
+            "(?iu)(?<!\\p{L})(?:" + String.join("|", new TreeSet<>(Vocabulary.of(Meaning.PAGE)))
+                    + ")[.:]?\\s*(?:№|no\\.?)?\\s*\\d{1,4}(?<count>\\s*(?:/|of|из|von)\\s*\\d{1,4})?(?![\\d.,])|^[-–] \\d{1,4} [-–]$");
 
     private final RowShape shape;
     private final Set<String> headers;
@@ -42,7 +43,15 @@ public final class PageBreaks {
     private int held;
 
     private enum Role {
-        COUNTED_PAGE, PAGE, CARRIED, HEADER, TITLE, RULE, TOTAL, TEXT, DATA
+        COUNTED_PAGE,
+        PAGE,
+        CARRIED,
+        HEADER,
+        TITLE,
+        RULE,
+        TOTAL,
+        TEXT,
+        DATA
     }
 
     private record Seen(Row row, Role role) {}
@@ -52,13 +61,19 @@ public final class PageBreaks {
 
     private PageBreaks(Frame frame, RowShape shape) {
         this.shape = shape;
-        this.headers = Stream.concat(frame.header().stream(), frame.units().stream()).map(row -> HeaderKey.of(text(row))).collect(Collectors.toSet());
-        this.titles = frame.titles().stream().map(row -> Vocabulary.wordsOf(text(row))).collect(Collectors.toSet());
+        this.headers = Stream.concat(frame.header().stream(), frame.units().stream())
+                .map(row -> HeaderKey.of(text(row)))
+                .collect(Collectors.toSet());
+        this.titles = frame.titles().stream()
+                .map(row -> Vocabulary.wordsOf(text(row)))
+                .collect(Collectors.toSet());
     }
 
     /** The lines in their order; none if the table has no pages. */
     public static List<Found> find(Grid body, Frame frame, RowShape shape) throws IOException {
-        if (!shape.hasTypes() || shape.used() < 2 || body.first(FIRST_PAGE, MAX_LINES).stream().allMatch(shape::hasValue)) {
+        if (!shape.hasTypes()
+                || shape.used() < 2
+                || body.first(FIRST_PAGE, MAX_LINES).stream().allMatch(shape::hasValue)) {
             return List.of();
         }
         PageBreaks pages = new PageBreaks(frame, shape);
@@ -101,7 +116,12 @@ public final class PageBreaks {
     }
 
     private Role role(Row row) {
-        if (row.misquoted() || (row.filled() >= shape.used() && shape.used() > 3 && shape.hasValue(row) && !UnitRows.isNumbering(row)) || row.length() > MAX_LENGTH) {
+        if (row.misquoted()
+                || (row.filled() >= shape.used()
+                        && shape.used() > 3
+                        && shape.hasValue(row)
+                        && !UnitRows.isNumbering(row))
+                || row.length() > MAX_LENGTH) {
             return Role.DATA;
         }
         if (row.filled() == 0 || Remarks.isSeparator(row)) {
@@ -115,7 +135,9 @@ public final class PageBreaks {
         if (isCarried(row, text)) {
             return Role.CARRIED;
         }
-        if (fit.isData() && !shape.numbers(row).isEmpty() && !NUMBER.matcher(text).matches()) {
+        if (fit.isData()
+                && !shape.numbers(row).isEmpty()
+                && !NUMBER.matcher(text).matches()) {
             return Totals.labelField(row) >= 0 ? Role.TOTAL : Role.DATA;
         }
         Matcher page = NUMBER.matcher(text);
@@ -129,7 +151,10 @@ public final class PageBreaks {
             return Role.TITLE;
         }
         // A line of aligned text that does not keep to its columns is a damaged row.
-        return fit.good() > 0 || (Character.isDigit(text.charAt(0)) && Character.isDigit(text.charAt(text.length() - 1))) ? Role.DATA : Role.TEXT;
+        return fit.good() > 0
+                        || (Character.isDigit(text.charAt(0)) && Character.isDigit(text.charAt(text.length() - 1)))
+                ? Role.DATA
+                : Role.TEXT;
     }
 
     /** In several languages the word also names a transfer, which has a date. */
@@ -141,29 +166,44 @@ public final class PageBreaks {
         boolean isIdentified = kinds.contains(CellKind.TIME) || (kinds.get(0) == CellKind.NUMBER && !row.isBlank(0));
         String words = Vocabulary.wordsOf(text);
         return Collections.frequency(kinds, CellKind.TEXT) == 1
-                && (!isIdentified || (words.contains(" ") && Vocabulary.of(Meaning.BALANCE).contains(words)));
+                && (!isIdentified
+                        || (words.contains(" ")
+                                && Vocabulary.of(Meaning.BALANCE).contains(words)));
     }
 
     private boolean isBreak() {
-        Set<Role> signs = run.stream().map(Seen::role).filter(role -> role.compareTo(Role.TITLE) <= 0).collect(Collectors.toCollection(HashSet::new));
-        if (run.stream().anyMatch(seen -> seen.row().size() > 0 && seen.row().cells().get(0).startsWith("\f"))) {
+        Set<Role> signs = run.stream()
+                .map(Seen::role)
+                .filter(role -> role.compareTo(Role.TITLE) <= 0)
+                .collect(Collectors.toCollection(HashSet::new));
+        if (run.stream()
+                .anyMatch(seen ->
+                        seen.row().size() > 0 && seen.row().cells().get(0).startsWith("\f"))) {
             signs.add(Role.PAGE);
         }
-        List<Map<Integer, String>> carried = run.stream().filter(seen -> seen.role() == Role.CARRIED).map(seen -> Map.copyOf(shape.numbers(seen.row()))).toList();
-        return signs.contains(Role.COUNTED_PAGE) || (carried.size() == 2 && carried.get(0).equals(carried.get(1)))
+        List<Map<Integer, String>> carried = run.stream()
+                .filter(seen -> seen.role() == Role.CARRIED)
+                .map(seen -> Map.copyOf(shape.numbers(seen.row())))
+                .toList();
+        return signs.contains(Role.COUNTED_PAGE)
+                || (carried.size() == 2 && carried.get(0).equals(carried.get(1)))
                 || (signs.size() > 1 && (signs.contains(Role.PAGE) || signs.contains(Role.CARRIED)));
     }
 
     private List<Found> found() {
-        Map<String, Long> uses = runs.stream().flatMap(lines -> lines.stream().map(seen -> text(seen.row())).distinct())
+        Map<String, Long> uses = runs.stream()
+                .flatMap(lines -> lines.stream().map(seen -> text(seen.row())).distinct())
                 .collect(Collectors.groupingBy(text -> text, Collectors.counting()));
         List<Found> found = new ArrayList<>();
         for (List<Seen> lines : runs) {
-            IntSummaryStatistics signs = IntStream.range(0, lines.size()).filter(at -> lines.get(at).role().compareTo(Role.TITLE) <= 0).summaryStatistics();
+            IntSummaryStatistics signs = IntStream.range(0, lines.size())
+                    .filter(at -> lines.get(at).role().compareTo(Role.TITLE) <= 0)
+                    .summaryStatistics();
             for (int at = 0; at <= signs.getMax(); at++) {
                 Seen seen = lines.get(at);
                 // A text at either end may belong to a row, or name a group.
-                boolean isOfPage = at >= signs.getMin() || (uses.getOrDefault(text(seen.row()), 0L) > 1 && !Remarks.couldBeData(seen.row(), shape));
+                boolean isOfPage = at >= signs.getMin()
+                        || (uses.getOrDefault(text(seen.row()), 0L) > 1 && !Remarks.couldBeData(seen.row(), shape));
                 if (isOfPage && seen.role() != Role.TOTAL) {
                     found.add(new Found(seen.row(), kind(seen)));
                 }

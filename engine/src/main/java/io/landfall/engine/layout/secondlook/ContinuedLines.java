@@ -54,7 +54,9 @@ final class ContinuedLines {
         if (!hasOnlyText(row)) {
             head = Optional.of(row).filter(any -> !row.isBlank(anchor));
             ofRow = 0;
-        } else if ((row.line() == next || betweenPages.contains(row.line() - 1)) && ofRow++ < MAX_OF_ROW && head.filter(above -> continues(row, above)).isPresent()) {
+        } else if ((row.line() == next || betweenPages.contains(row.line() - 1))
+                && ofRow++ < MAX_OF_ROW
+                && head.filter(above -> continues(row, above)).isPresent()) {
             found.add(row);
         } else {
             hasHeadings |= next == 0;
@@ -65,13 +67,20 @@ final class ContinuedLines {
     }
 
     private boolean hasOnlyText(Row row) {
-        return row.isBlank(anchor) && row.filled() > 0 && row.extent() <= shape.width()
-                && IntStream.range(0, row.extent()).allMatch(field -> row.isBlank(field) || (shape.kinds().get(field) == CellKind.TEXT && row.type(field).isWritten()));
+        return row.isBlank(anchor)
+                && row.filled() > 0
+                && row.extent() <= shape.width()
+                && IntStream.range(0, row.extent())
+                        .allMatch(field -> row.isBlank(field)
+                                || (shape.kinds().get(field) == CellKind.TEXT
+                                        && row.type(field).isWritten()));
     }
 
     private boolean continues(Row row, Row above) {
         String text = row.texts().get(0);
-        return isIntact(row) && isIntact(above) && row.length() <= MAX_LENGTH
+        return isIntact(row)
+                && isIntact(above)
+                && row.length() <= MAX_LENGTH
                 && shape.fit(above).isData()
                 && IntStream.range(0, row.extent()).allMatch(field -> row.isBlank(field) || !above.isBlank(field))
                 && (anchor == 0 || row.isBlank(0))
@@ -88,9 +97,15 @@ final class ContinuedLines {
 
     /** Without dates, such lines may be items or headings, which begin with a capital. Last lines alone are remarks. */
     private boolean areLikely() {
-        return !hasHeadings && !found.isEmpty()
+        return !hasHeadings
+                && !found.isEmpty()
                 && found.get(0).line() + found.size() < next
                 && (shape.kinds().get(anchor) == CellKind.TIME
-                        || 2 * found.stream().filter(row -> Character.isLowerCase(row.texts().get(0).charAt(0))).count() > found.size());
+                        || 2
+                                        * found.stream()
+                                                .filter(row -> Character.isLowerCase(
+                                                        row.texts().get(0).charAt(0)))
+                                                .count()
+                                > found.size());
     }
 }

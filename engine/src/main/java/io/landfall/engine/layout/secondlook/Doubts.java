@@ -39,13 +39,13 @@ public record Doubts(Decisions decisions, boolean asks) {
     }
 
     /** The same, if they are more likely rows. */
-boolean leavesOutRows(String subject, Frame frame, Message text) throws UnreadableFileException {
-List<Choice> choices = new ArrayList<>(choices());
-Collections.swap(choices, 0, 1);
-return confirms(new Question(Question.Kind.SECOND_TABLE, subject, frame.scope(), text, choices));
-}
+    boolean leavesOutRows(String subject, Frame frame, Message text) throws UnreadableFileException {
+        List<Choice> choices = new ArrayList<>(choices());
+        Collections.swap(choices, 0, 1);
+        return confirms(new Question(Question.Kind.SECOND_TABLE, subject, frame.scope(), text, choices));
+    }
 
-static List<Choice> choices() {
+    static List<Choice> choices() {
         return List.of(
                 new Choice(Totals.LEAVE_OUT, Message.of("look.leave-out")),
                 new Choice(Totals.KEEP, Message.of("look.keep")),

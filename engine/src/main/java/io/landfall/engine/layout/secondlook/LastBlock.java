@@ -23,7 +23,7 @@ final class LastBlock {
     private final Deque<Row> recent = new ArrayDeque<>();
     private final List<Line> misfits = new ArrayList<>();
     private long rows;
-private boolean lackOnlyNumbers = true;
+    private boolean lackOnlyNumbers = true;
 
     LastBlock(RowShape shape, Figures figures) {
         this.shape = shape;
@@ -34,10 +34,12 @@ private boolean lackOnlyNumbers = true;
         boolean isInBlock = !misfits.isEmpty() || (rows >= MIN_ROWS && isApart(recent.getLast(), row));
         if (isInBlock && misfits.size() < SecondLook.MAX_ROWS && isMisfit(row)) {
             misfits.add(figures.of(row));
-lackOnlyNumbers &= shape.identifying().size() > 1 && shape.fit(row).bad() == 0 && shape.identifying().stream().noneMatch(row::isBlank);
+            lackOnlyNumbers &= shape.identifying().size() > 1
+                    && shape.fit(row).bad() == 0
+                    && shape.identifying().stream().noneMatch(row::isBlank);
         } else {
             misfits.clear();
-lackOnlyNumbers = true;
+            lackOnlyNumbers = true;
         }
         rows++;
         recent.add(row);
@@ -83,14 +85,14 @@ lackOnlyNumbers = true;
     }
 
     /** Those of the found lines that are likely no rows. Figures can only be checked against all rows. */
-List<Line> likely(List<Line> found, List<Line> all, boolean isCut) {
-if (misfits.size() > 1) {
-return lackOnlyNumbers ? List.of() : found;
-}
-return isCut ? found : DerivedFigures.among(found, all);
-}
+    List<Line> likely(List<Line> found, List<Line> all, boolean isCut) {
+        if (misfits.size() > 1) {
+            return lackOnlyNumbers ? List.of() : found;
+        }
+        return isCut ? found : DerivedFigures.among(found, all);
+    }
 
-/** Whether a text names a derived figure, such as "Median" or "Change on May, %". */
+    /** Whether a text names a derived figure, such as "Median" or "Change on May, %". */
     static boolean isStatistic(String label) {
         return Vocabulary.is(
                         Meaning.STATISTIC,

@@ -31,7 +31,10 @@ final class PrintedLines {
         PrintedLines printed = new PrintedLines();
         List<PageBreaks.Found> breaks = PageBreaks.find(body, frame, shape);
         List<Row> between = breaks.stream().map(PageBreaks.Found::row).toList();
-        if (!breaks.isEmpty() && (doubts.asks() || doubts.leavesOut("pages", frame, Message.of("printed.pages").with("lines", named(between))))) {
+        if (!breaks.isEmpty()
+                && (doubts.asks()
+                        || doubts.leavesOut(
+                                "pages", frame, Message.of("printed.pages").with("lines", named(between))))) {
             printed.breaks = breaks;
             between.forEach(row -> printed.lines.add(row.line()));
         }
@@ -44,13 +47,22 @@ final class PrintedLines {
     }
 
     private static Question question(List<Row> continued, Frame frame) {
-        return new Question(Question.Kind.SECOND_TABLE, "continued", frame.scope(),
-                Message.of("printed.continued").with("text", Decisions.shown(continued.get(0).texts().get(0))).with("lines", named(continued)),
-                List.of(new Choice("join", Message.of("printed.continued.join")), new Choice(Totals.KEEP, Message.of("look.keep")), Decisions.refusal()));
+        return new Question(
+                Question.Kind.SECOND_TABLE,
+                "continued",
+                frame.scope(),
+                Message.of("printed.continued")
+                        .with("text", Decisions.shown(continued.get(0).texts().get(0)))
+                        .with("lines", named(continued)),
+                List.of(
+                        new Choice("join", Message.of("printed.continued.join")),
+                        new Choice(Totals.KEEP, Message.of("look.keep")),
+                        Decisions.refusal()));
     }
 
     private static Message named(List<Row> rows) {
-        return Phrases.some(rows.stream().limit(LeftOut.MAX_NAMED).map(Row::line).toList(), rows.size());
+        return Phrases.some(
+                rows.stream().limit(LeftOut.MAX_NAMED).map(Row::line).toList(), rows.size());
     }
 
     Grid without(Grid body) {

@@ -42,7 +42,8 @@ public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate
     private static final Pattern DATE = Pattern.compile("\\b\\d{1,4}([-./])\\d\\d\\1\\d{2,4}\\b");
     private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,3}");
     private static final Pattern MONEY = Pattern.compile("\\D{0,5}" + AMOUNT.pattern() + "\\D{0,5}");
-    private static final Pattern TIME = Pattern.compile("(?=.*(?:19|20)\\d\\d)(?!.*\\d{4}.*\\d{4})(?:\\d{1,4}\\D{1,2}){2,6}\\d{1,4}\\D?");
+    private static final Pattern TIME =
+            Pattern.compile("(?=.*(?:19|20)\\d\\d)(?!.*\\d{4}.*\\d{4})(?:\\d{1,4}\\D{1,2}){2,6}\\d{1,4}\\D?");
 
     /**
      * A sign.
@@ -57,17 +58,28 @@ public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate
             return;
         }
         List<Column> columns = terms.contract().columns();
-        List<Predicate<String>> declared = columns.stream().map(terms.declared()).toList();
+        List<Predicate<String>> declared =
+                columns.stream().map(terms.declared()).toList();
         List<CellKind> kinds = IntStream.of(columnOfField)
-                .mapToObj(column -> column < 0 ? CellKind.EMPTY : CellKind.of(columns.get(column).type()))
+                .mapToObj(column -> column < 0
+                        ? CellKind.EMPTY
+                        : CellKind.of(columns.get(column).type()))
                 .toList();
-        Optional<Sign> found = new UnreadValues(frame.names(), kinds, (field, text) -> declared.get(columnOfField[field]).test(text))
+        Optional<Sign> found = new UnreadValues(
+                        frame.names(),
+                        kinds,
+                        (field, text) -> declared.get(columnOfField[field]).test(text))
                 .among(rows.first(MAX_ROWS, Integer.MAX_VALUE));
         if (found.isPresent()) {
             Sign sign = found.get();
             Choice keep = new Choice(Totals.KEEP, Message.of("look.as-it-is"));
-            Doubts.of(terms).confirms(new Question(Question.Kind.SECOND_TABLE, sign.subject(), frame.scope(), sign.text(),
-                    sign.isUsable() ? List.of(keep, Decisions.refusal()) : List.of(Decisions.refusal(), keep)));
+            Doubts.of(terms)
+                    .confirms(new Question(
+                            Question.Kind.SECOND_TABLE,
+                            sign.subject(),
+                            frame.scope(),
+                            sign.text(),
+                            sign.isUsable() ? List.of(keep, Decisions.refusal()) : List.of(Decisions.refusal(), keep)));
         }
     }
 
@@ -80,15 +92,22 @@ public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate
         List<Row> misfits = rows.stream().filter(this::isMisfit).toList();
         return misfits.size() < MIN_ROWS || 5 * misfits.size() < rows.size()
                 ? Optional.empty()
-                : Optional.of(new Sign("rejects",
-                        Message.of("look.rejects").with("count", misfits.size()).with("rows", rows.size()).with("line", misfits.get(0).line()),
+                : Optional.of(new Sign(
+                        "rejects",
+                        Message.of("look.rejects")
+                                .with("count", misfits.size())
+                                .with("rows", rows.size())
+                                .with("line", misfits.get(0).line()),
                         2 * misfits.size() < rows.size()));
     }
 
     private boolean isMisfit(Row row) {
-        return row.misquoted() || row.extent() > kinds.size()
-                || IntStream.range(0, kinds.size()).anyMatch(field -> kinds.get(field).isTyped()
-                        && CellKind.of(row, field) == CellKind.TEXT && !isDeclared.test(field, row.text(field)));
+        return row.misquoted()
+                || row.extent() > kinds.size()
+                || IntStream.range(0, kinds.size())
+                        .anyMatch(field -> kinds.get(field).isTyped()
+                                && CellKind.of(row, field) == CellKind.TEXT
+                                && !isDeclared.test(field, row.text(field)));
     }
 
     private Optional<Sign> onlyText(List<Row> rows) {
@@ -99,29 +118,43 @@ public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate
         List<Row> found = rows.stream().filter(row -> hasValues(row, fields)).toList();
         return found.size() < MIN_ROWS || 10 * found.size() < rows.size()
                 ? Optional.empty()
-                : Optional.of(new Sign("text",
-                        Message.of("look.only-text").with("text", Decisions.shown(String.join(" ", found.get(0).texts()))).with("line", found.get(0).line()),
+                : Optional.of(new Sign(
+                        "text",
+                        Message.of("look.only-text")
+                                .with(
+                                        "text",
+                                        Decisions.shown(
+                                                String.join(" ", found.get(0).texts())))
+                                .with("line", found.get(0).line()),
                         false));
     }
 
     private int[] texts() {
         return IntStream.range(0, kinds.size())
                 .filter(field -> kinds.get(field) == CellKind.TEXT
-                        && Stream.of(Meaning.CODE, Meaning.DOTTED_CODE, Meaning.ITEM, Meaning.KEY).noneMatch(code -> Vocabulary.occursIn(code, names.get(field))))
+                        && Stream.of(Meaning.CODE, Meaning.DOTTED_CODE, Meaning.ITEM, Meaning.KEY)
+                                .noneMatch(code -> Vocabulary.occursIn(code, names.get(field))))
                 .toArray();
     }
 
     /** A single whole number is often a code, or the number of a house. */
     private static boolean hasValues(Row row, int[] fields) {
         return IntStream.of(fields).mapToObj(row::text).anyMatch(UnreadValues::isValue)
-                || IntStream.of(fields).mapToObj(row::text).filter(COUNT.asMatchPredicate()).count() > 1;
+                || IntStream.of(fields)
+                                .mapToObj(row::text)
+                                .filter(COUNT.asMatchPredicate())
+                                .count()
+                        > 1;
     }
 
     private static boolean isValue(String text) {
         return switch (CellKind.of(text)) {
             case TIME -> true;
             case NUMBER -> text.contains(".") || text.contains(",");
-            case TEXT -> text.length() <= MAX_LENGTH && DATE.matcher(text).find() && AMOUNT.matcher(text).find();
+            case TEXT ->
+                text.length() <= MAX_LENGTH
+                        && DATE.matcher(text).find()
+                        && AMOUNT.matcher(text).find();
             case EMPTY -> false;
         };
     }
@@ -133,10 +166,17 @@ public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate
                 continue;
             }
             List<Row> filled = rows.stream().filter(row -> !row.isBlank(field)).toList();
-            if (filled.size() >= MIN_ROWS && filled.stream().map(row -> row.text(field))
-                    .allMatch(text -> text.length() <= MAX_LENGTH && (isMoney ? MONEY : TIME).matcher(text).matches())) {
-                return Optional.of(new Sign("spelling",
-                        Message.of("look.spelling").with("column", Decisions.shown(names.get(field))).with("text", Decisions.shown(filled.get(0).text(field))).with("line", filled.get(0).line()),
+            if (filled.size() >= MIN_ROWS
+                    && filled.stream()
+                            .map(row -> row.text(field))
+                            .allMatch(text -> text.length() <= MAX_LENGTH
+                                    && (isMoney ? MONEY : TIME).matcher(text).matches())) {
+                return Optional.of(new Sign(
+                        "spelling",
+                        Message.of("look.spelling")
+                                .with("column", Decisions.shown(names.get(field)))
+                                .with("text", Decisions.shown(filled.get(0).text(field)))
+                                .with("line", filled.get(0).line()),
                         true));
             }
         }

@@ -39,7 +39,7 @@ final class ColumnEvidence {
     private final Map<String, Integer> words = new TreeMap<>();
     private final Predicate<String> declared;
     private final boolean isLenient;
-private final boolean readsAffixes;
+    private final boolean readsAffixes;
     private final boolean isOfTimes;
     private final boolean isExact;
     private String previous = "";
@@ -59,7 +59,7 @@ private final boolean readsAffixes;
      * @param isLenient whether spaces around texts and undeclared words for missing values are dropped
      */
     ColumnEvidence(Column column, Predicate<String> declared, boolean isLenient, boolean readsAffixes) {
-this.readsAffixes = readsAffixes;
+        this.readsAffixes = readsAffixes;
         this.column = column;
         this.declared = declared;
         this.isLenient = isLenient;

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 public final class NumberEvidence {
     private final Map<String, Long> currencies = new TreeMap<>();
     private final Map<NumberAffix, Long> affixes = new HashMap<>();
-private long plain;
-private long points;
+    private long plain;
+    private long points;
     private long commas;
     private String ambiguous = "";
     private String percent = "";
@@ -21,11 +21,11 @@ private long points;
     /** Adds a number with its text. */
     public void add(WrittenNumber number, String text) {
         if (number.affix() != NumberAffix.NONE) {
-affixes.merge(number.affix(), 1L, Long::sum);
-} else if (plain > 0 || number.value(".").orElseThrow().signum() != 0) {
-plain++;
-}
-points += number.withComma().isEmpty() ? 1 : 0;
+            affixes.merge(number.affix(), 1L, Long::sum);
+        } else if (plain > 0 || number.value(".").orElseThrow().signum() != 0) {
+            plain++;
+        }
+        points += number.withComma().isEmpty() ? 1 : 0;
         commas += number.withPoint().isEmpty() ? 1 : 0;
         if (ambiguous.isEmpty() && number.isAmbiguous()) {
             ambiguous = text;
@@ -48,20 +48,20 @@ points += number.withComma().isEmpty() ? 1 : 0;
     }
 
     boolean has(NumberAffix affix) {
-return affixes.containsKey(affix);
-}
+        return affixes.containsKey(affix);
+    }
 
-/** Beside credits, an amount without a side may be of either. */
-public boolean hasUnclearSides() {
-return plain > 0 && has(NumberAffix.CREDIT);
-}
+    /** Beside credits, an amount without a side may be of either. */
+    public boolean hasUnclearSides() {
+        return plain > 0 && has(NumberAffix.CREDIT);
+    }
 
-/** Marks on nearly all numbers are no footnotes, but a part of the values, as the stars of hotels are. */
-public boolean isMostlyMarked() {
-return affixes.getOrDefault(NumberAffix.FOOTNOTE, 0L) > 3 * plain;
-}
+    /** Marks on nearly all numbers are no footnotes, but a part of the values, as the stars of hotels are. */
+    public boolean isMostlyMarked() {
+        return affixes.getOrDefault(NumberAffix.FOOTNOTE, 0L) > 3 * plain;
+    }
 
-/** Whether both separators are common. */
+    /** Whether both separators are common. */
     boolean isMixed() {
         return points + commas > 0 && decimal().isEmpty();
     }
