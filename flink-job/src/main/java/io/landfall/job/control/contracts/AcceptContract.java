@@ -92,7 +92,7 @@ public final class AcceptContract implements Handler {
                 accepted.paths().stream()
                         .filter(path -> !path.startsWith(folder + "/"))
                         .toList());
-        hdfs.delete(Layout.draft(name));
+        proposals.discard(name);
         if (!isNew) {
             return Answer.done(Message.of("command.accept.kept").with("dataset", dataset));
         }

@@ -10,8 +10,6 @@ import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.proposal.Forecast;
 import io.landfall.contract.internal.proposal.Survey;
 import io.landfall.contract.internal.total.TotalRules;
-import io.landfall.contract.json.Json;
-import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Unusual;
@@ -57,7 +55,6 @@ final class ForecastProposal {
     /** One at a time in a process, so that several open pages cost no more than one. */
     private static final Object TURN = new Object();
 
-    private final Hdfs hdfs;
     private final Path inbox;
     private final ProposedContracts proposals;
     private final long maxBytes;
@@ -67,7 +64,6 @@ final class ForecastProposal {
     }
 
     ForecastProposal(Hdfs hdfs, String inbox, long maxBytes) {
-        this.hdfs = hdfs;
         this.inbox = Path.of(inbox);
         this.proposals = new ProposedContracts(hdfs);
         this.maxBytes = maxBytes;
@@ -82,19 +78,7 @@ final class ForecastProposal {
                 return known.get();
             }
             Forecast forecast = calculate(proposed);
-            Optional<ProposedContract> now = proposals
-                    .find(dataset)
-                    .filter(other -> other.yaml().equals(proposed.yaml())
-                            && other.survey().isPresent()
-                            && other.survey()
-                                    .map(Survey::stamp)
-                                    .equals(proposed.survey().map(Survey::stamp)));
-            if (now.isPresent()) {
-                hdfs.write(
-                        Layout.draft(dataset),
-                        Json.bytes(
-                                now.get().with(now.get().survey().orElseThrow().with(Optional.of(forecast)))));
-            }
+            proposals.keep(proposed, forecast);
             return forecast;
         }
     }

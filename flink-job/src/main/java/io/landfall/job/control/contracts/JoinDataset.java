@@ -5,7 +5,6 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
-import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.draft.FileKind;
@@ -60,7 +59,7 @@ public final class JoinDataset implements Handler {
         inbox.move(target.contract().folder(), plan.files());
         Optional<String> proposal = order.find(Argument.PROPOSAL);
         if (proposal.isPresent()) {
-            hdfs.delete(Layout.draft(proposal.get()));
+            new ProposedContracts(hdfs).discard(proposal.get());
         }
         return Answer.done(Message.of("edit.joined")
                 .with("files", plan.files().size())
