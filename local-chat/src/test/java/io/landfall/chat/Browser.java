@@ -134,7 +134,7 @@ public final class Browser implements AutoCloseable {
     /** Waits for an element that is visible. */
     public WebElement await(String css) {
         return patiently()
-                .withMessage("nothing matches " + css)
+                .withMessage(() -> "nothing matches " + css + shown())
                 .until(page -> page.findElements(By.cssSelector(css)).stream()
                         .filter(WebElement::isDisplayed)
                         .findFirst()
@@ -144,7 +144,7 @@ public final class Browser implements AutoCloseable {
     /** Waits for an element that shows a text. */
     public WebElement await(String css, String text) {
         return patiently()
-                .withMessage(css + " does not show: " + text)
+                .withMessage(() -> css + " does not show: " + text + shown())
                 .until(page -> page.findElements(By.cssSelector(css)).stream()
                         .filter(found -> found.getText().contains(text))
                         .findFirst()
@@ -160,6 +160,11 @@ public final class Browser implements AutoCloseable {
         return patiently()
                 .withMessage("no " + css + " shows " + text + " and has " + link)
                 .until(page -> (String) driver.executeScript(script, css, text, link));
+    }
+
+    private String shown() {
+        return "; " + driver.getCurrentUrl() + " shows: "
+                + driver.executeScript("return document.body?.innerText.replace(/\\s+/g, ' ').slice(0, 1500)");
     }
 
     /** A page may change while it is looked at. */

@@ -56,6 +56,7 @@ final class PageTrial {
         browser.await("tr.proposed a", name).click();
         browser.await("main a.main").click();
         browser.await(".sample td", name + " 1");
+        browser.await("#forecast .all", "57"); // it comes later, and moves the button
         browser.screenshot("proposal-" + language);
         browser.await("#accept button").click();
 
