@@ -45,6 +45,7 @@ public final class TimeFormat {
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}(\\.\\d{1,9})?");
 
     private static final Pattern OTHER_THAN_MONTHLY = Pattern.compile("[A-Za-z&&[^yuML]]+");
+    private static final Pattern HOUR = Pattern.compile("[HhKk]+");
     private static final Pattern MONTH = Pattern.compile("[ML]+");
     private static final Pattern OTHER_THAN_CLOCK = Pattern.compile("[A-Za-z&&[^HhKkmsSa]]+");
 
@@ -241,6 +242,9 @@ public final class TimeFormat {
             }
             if (isClock(pattern)) {
                 builder.parseDefaulting(ChronoField.EPOCH_DAY, 0);
+                if (pattern.startsWith("m") && !has(pattern, HOUR)) {
+                    builder.parseDefaulting(ChronoField.HOUR_OF_DAY, 0);
+                }
             }
             return builder.toFormatter(Locale.ROOT).withResolverStyle(ResolverStyle.STRICT);
         }

@@ -81,7 +81,7 @@ final class ColumnProfile {
     final BitSet lengths = new BitSet();
 
     final TypedEvidence cells = new TypedEvidence();
-final PastYears years = new PastYears();
+    final PastYears years = new PastYears();
 
     /** The number of its field, from 1. */
     int position;
@@ -94,6 +94,11 @@ final PastYears years = new PastYears();
 
     /** Whether a workbook holds all values as texts on purpose. */
     boolean isHeldAsText;
+
+    /** Whether JSON has its values as strings, and others as numbers. */
+    boolean isQuoted;
+
+    final ElapsedTimes elapsed = new ElapsedTimes();
 
     /** See {@link ColumnDraft#unpivot}. */
     String unpivot = "";
@@ -152,6 +157,7 @@ final PastYears years = new PastYears();
         if (text.isEmpty()) {
             return;
         }
+        elapsed.add(text);
         unique = unique
                 && (seen > examined
                         || keys.add(text.chars().asLongStream().reduce(0, (hash, c) -> (hash ^ c) * 0x100000001B3L)));
@@ -195,10 +201,10 @@ final PastYears years = new PastYears();
             symbols.add(number.symbol());
         }
         if (number.affix() == NumberAffix.FOOTNOTE) {
-count(Sign.DIGITS, value.scale() == 0);
-return;
-}
-int digits = 0;
+            count(Sign.DIGITS, value.scale() == 0);
+            return;
+        }
+        int digits = 0;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (Character.isDigit(c)) {
@@ -228,7 +234,7 @@ int digits = 0;
 
     private void addTime(WrittenTime time, String text) {
         times.add(time, text);
-time.date().ifPresent(years::add);
+        time.date().ifPresent(years::add);
         count(time.date().isEmpty() ? Sign.CLOCK : time.clockPattern().isEmpty() ? Sign.DATE : Sign.TIMESTAMP, true);
         time.date()
                 .filter(date -> time.clockPattern().isEmpty()
@@ -283,7 +289,7 @@ time.date().ifPresent(years::add);
         unique &= later.unique;
         isHeldAsText &= later.isHeldAsText || later.count(Sign.VALUE) == 0;
         cells.add(later.cells);
-years.add(later.years);
+        years.add(later.years);
         isCut |= !later.isComplete();
         if (times.examples().isEmpty()) {
             order = later.order;

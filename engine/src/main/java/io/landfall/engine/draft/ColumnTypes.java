@@ -50,8 +50,8 @@ final class ColumnTypes {
         }
         return column.count(Sign.NUMBER) >= enough
                         && column.count(Sign.BOUND) == 0
-&& !column.numbers.hasUnclearSides()
-&& !(column.numbers.isMostlyMarked() && !column.sizes().hasFractions)
+                        && !column.numbers.hasUnclearSides()
+                        && !(column.numbers.isMostlyMarked() && !column.sizes().hasFractions)
                         && column.numbers.currencies().size() <= 1
                         && !isCode(column, values)
                 ? CellKind.NUMBER
@@ -70,7 +70,9 @@ final class ColumnTypes {
                                     || (Vocabulary.starts(Meaning.DOTTED_CODE, column.header)
                                             && column.symbols.isEmpty())))
                     || column.count(Sign.WRAPPED) > 0
-                    || (isNumbering && column.count(Sign.TRAILING_ZERO) > 0 && column.count(Sign.UNEVEN) > 0);
+                    || ((isNumbering || (column.isQuoted && !isMoney(column)))
+                            && column.count(Sign.TRAILING_ZERO) > 0
+                            && column.count(Sign.UNEVEN) > 0);
         }
         boolean isFixed = column.lengths.nextSetBit(0) >= (column.lengths.cardinality() == 1 ? 3 : MIN_CODE_LENGTH);
         return column.count(Sign.ZEROS) + column.count(Sign.WRAPPED) > 0
@@ -103,6 +105,12 @@ final class ColumnTypes {
     /** The type of a column whose spelling is decided. */
     static Decision decide(ColumnProfile column, FileFormat format) {
         boolean typed = format == FileFormat.PARQUET || format == FileFormat.AVRO;
+        if (!column.elapsed.format().isEmpty()) {
+            return new Decision(
+                    new DeclaredType("time", column.elapsed.format(), "", ""),
+                    "minutes and seconds",
+                    uniqueness(column));
+        }
         return switch (kind(column)) {
             case EMPTY -> new Decision(DeclaredType.of("string"), "no value in this file", Values.ANY);
             case NUMBER -> number(column, typed);

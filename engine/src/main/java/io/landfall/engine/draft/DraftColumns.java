@@ -52,6 +52,7 @@ final class DraftColumns {
         DraftSpellings.decide(files, headers, decisions);
         files.forEach(file -> file.tables().forEach(table -> add(table.columns(), headers)));
         columns.forEach(headers::name);
+        ElapsedTimes.settle(columns.values(), decisions);
     }
 
     private void add(List<ColumnProfile> profiles, DraftHeaders headers) {
@@ -184,7 +185,10 @@ final class DraftColumns {
                 drafts.add(withoutField(names.column("sheet", position + 1), "the name of the sheet", Values.SHEET));
             }
         }
-        return drafts;
+        return DraftChannels.asNumbers(
+                drafts,
+                name -> byName.containsKey(name) && ColumnTypes.kind(byName.get(name)) == CellKind.EMPTY,
+                first.format());
     }
 
     private ColumnDraft withoutField(String name, String remark, Values values) {

@@ -42,7 +42,7 @@ final class FileSample {
     private final boolean unpivots;
     private final List<Table> tables = new ArrayList<>();
     private final List<Row> firstRows = new ArrayList<>();
-private final List<Question> assumed = new ArrayList<>();
+    private final List<Question> assumed = new ArrayList<>();
     private final List<DraftCompanion> companions;
     private final Optional<LocalDate> dateOfPath;
     private final String series;
@@ -186,9 +186,9 @@ private final List<Question> assumed = new ArrayList<>();
         }
         Excerpt.Builder kept = new Excerpt.Builder(size.isAll() ? SampleSize.COMPARED.bytes() / 4 : Long.MAX_VALUE);
         opened.rows().read(row -> {
-if (tables.isEmpty() && firstRows.size() < UnreadValues.MAX_ROWS) {
-firstRows.add(row);
-}
+            if (tables.isEmpty() && firstRows.size() < UnreadValues.MAX_ROWS) {
+                firstRows.add(row);
+            }
             if (!row.misquoted() && row.extent() <= width) {
                 kept.add(row);
                 for (int field = 0; field < width && size.cells() > 0; field++) {
@@ -200,6 +200,7 @@ firstRows.add(row);
         boolean typesNumbers = profiles.stream()
                 .anyMatch(column -> column.cells.has(CellType.NUMBER) || column.cells.has(CellType.DATE));
         for (ColumnProfile column : profiles) {
+            column.isQuoted = opened.quoted().contains(column.header);
             column.isCut = !opened.end().isWhole();
             column.isHeldAsText = column.cells.isAll(CellType.TEXT)
                     && (typesNumbers || (column.lengths.cardinality() == 1 && column.lengths.length() > 4));
@@ -264,11 +265,11 @@ firstRows.add(row);
     }
 
     /** Of the first table, with those that have too many fields. */
-List<Row> firstRows() {
-return firstRows;
-}
+    List<Row> firstRows() {
+        return firstRows;
+    }
 
-/** The first table. */
+    /** The first table. */
     FoundTable found() {
         return tables.get(0).found();
     }

@@ -70,8 +70,13 @@ record FoundTable(
      * @param rows those of data, as far as they are read
      * @param end what is known of the others
      * @param levels of groups above its rows
+     * @param quoted the fields that JSON has as strings, beside others with numbers
      */
-    record Opened(FoundTable table, Grid rows, Excerpt end, int levels) {
+    record Opened(FoundTable table, Grid rows, Excerpt end, int levels, List<String> quoted) {
+
+        Opened(FoundTable table, Grid rows, Excerpt end, int levels) {
+            this(table, rows, end, levels, List.of());
+        }
 
         Opened(FoundTable table, Grid rows, Excerpt end) {
             this(table, rows, end, 0);
@@ -81,7 +86,7 @@ record FoundTable(
     /** The table of a sheet. */
     static Opened of(FileFormat format, Sheet sheet, SampleSize size, Decisions decisions) throws IOException {
         List<SheetHead> blocks = GuessedSheets.blocks(sheet, decisions);
-SheetHead head = blocks.get(0);
+        SheetHead head = blocks.get(0);
         FoundTable table = framed(
                 format,
                 CsvDialect.DEFAULT,
@@ -93,10 +98,10 @@ SheetHead head = blocks.get(0);
         Grid body = size.isAll() ? head.body() : read.grid();
         Lines lines = TableFinder.lines(body, head.frame());
         Grid rows = TableFinder.without(body, lines);
-for (SheetHead block : blocks.subList(1, read.isWhole() ? blocks.size() : 1)) {
-rows = rows.followedBy(TableFinder.rows(block.body(), block.frame()));
-}
-return new Opened(table, rows, read, lines.groups().size());
+        for (SheetHead block : blocks.subList(1, read.isWhole() ? blocks.size() : 1)) {
+            rows = rows.followedBy(TableFinder.rows(block.body(), block.frame()));
+        }
+        return new Opened(table, rows, read, lines.groups().size());
     }
 
     /** The first rows of a text that begins with the {@linkplain #hasPlainHeader plain header} of another table; it needs no search. */
@@ -209,7 +214,7 @@ return new Opened(table, rows, read, lines.groups().size());
                 Map.of());
         Grid rows = new RecordGrid(() -> Formats.open(cells, container, source.format(), place));
         Excerpt read = size.isAll() || names.isEmpty() ? NO_END : Excerpt.of(rows, size.bytes(), false);
-        return new Opened(table, size.isAll() ? rows : read.grid(), read);
+        return new Opened(table, size.isAll() ? rows : read.grid(), read, 0, source.quoted());
     }
 
     /** A contract that reads fields as texts. */

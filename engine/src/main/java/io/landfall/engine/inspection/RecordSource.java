@@ -30,8 +30,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Where the records of an entry are, and which names they have. Those of nested objects are paths. */
-public record RecordSource(FileFormat format, Syntax syntax, List<String> names) {
+/**
+ * Where the records of an entry are, and which names they have. Those of nested objects are paths.
+ *
+ * @param quoted see {@link JsonFields#quoted}
+ */
+public record RecordSource(FileFormat format, Syntax syntax, List<String> names, List<String> quoted) {
     /** Whether a column has its name in the file even if it has no values. */
     boolean hasSchema() {
         return !hasFreeNames(format)
@@ -49,8 +53,12 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names)
 
     /** Release 1.1 read texts with sections as delimited text, and the contracts that it drafted for them still do. */
     static boolean readsSections(DatasetContract contract, FileFormat found) {
-        return hasSections(found) && (contract.format() != FileFormat.CSV || contract.columns().isEmpty()
-            || (found == FileFormat.BANK_EXCHANGE && contract.columns().stream().anyMatch(column -> column.source().equals("Сумма"))));
+        return hasSections(found)
+                && (contract.format() != FileFormat.CSV
+                        || contract.columns().isEmpty()
+                        || (found == FileFormat.BANK_EXCHANGE
+                                && contract.columns().stream()
+                                        .anyMatch(column -> column.source().equals("Сумма"))));
     }
 
     private static boolean isJson(FileFormat format) {
@@ -139,7 +147,13 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names)
                             decisions));
         }
         if (format == FileFormat.LVM) {
-            return Syntax.ofText(Syntax.Kind.RECORDS, TextHead.charset(() -> container.open(entry), CsvDialect.FIND_CHARSET, contract.columns().stream().map(Column::source).toList(), decisions));
+            return Syntax.ofText(
+                    Syntax.Kind.RECORDS,
+                    TextHead.charset(
+                            () -> container.open(entry),
+                            CsvDialect.FIND_CHARSET,
+                            contract.columns().stream().map(Column::source).toList(),
+                            decisions));
         }
         if (format != FileFormat.XML) {
             return Syntax.ofRecords("");
@@ -162,9 +176,9 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names)
                 format,
                 Optional.of(syntax.place()).filter(place -> !place.isEmpty()),
                 hasFreeNames(format) ? List.of() : contract.columns());
+        JsonFields fields = new JsonFields();
         try (RecordReader reader = Formats.of(format).open(bare, container, entry, syntax)) {
             if (hasFreeNames(format)) {
-                JsonFields fields = new JsonFields();
                 reader.read(fields);
                 names.addAll(fields.names());
             } else {
@@ -175,7 +189,10 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names)
         }
         if (format == FileFormat.BANK_EXCHANGE && contract.format() == format) {
             // Its names are fixed: a field that no document has is empty, and was not renamed.
-            contract.columns().stream().filter(contract.reading()::hasField).map(Column::source).forEach(names::add);
+            contract.columns().stream()
+                    .filter(contract.reading()::hasField)
+                    .map(Column::source)
+                    .forEach(names::add);
         }
         Set<String> sources = contract.columns().stream().map(Column::source).collect(Collectors.toSet());
         return new RecordSource(
@@ -184,7 +201,8 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names)
                 names.stream()
                         .flatMap(name -> declaredFor(name, sources, contract))
                         .distinct()
-                        .toList());
+                        .toList(),
+                fields.quoted());
     }
 
     /** A column may take a whole object, or lie in an object that this file has only as null. */

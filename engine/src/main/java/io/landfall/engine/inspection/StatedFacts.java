@@ -25,7 +25,8 @@ final class StatedFacts {
     private StatedFacts() {}
 
     /** Checks the totals, and returns the parameters under the names that those of a title have. */
-    static Map<String, String> settle(Container container, int entry, RecordSource source, Decisions decisions) throws IOException {
+    static Map<String, String> settle(Container container, int entry, RecordSource source, Decisions decisions)
+            throws IOException {
         Map<String, String> stated = Map.of();
         if (source.format() == FileFormat.LVM) {
             stated = LvmFormat.parameters(container, entry, source.syntax());
@@ -54,8 +55,15 @@ final class StatedFacts {
         } else if (sum.get().compareTo(turnover.stated()) == 0) {
             decisions.note(Message.of("sections.agrees").with("label", label).with("stated", stated));
         } else {
-            decisions.decide(new Question(Question.Kind.TOTAL, String.valueOf(turnover.line()), Decisions.scope(List.of(label, stated)),
-                    Message.of("sections.disagrees").with("line", turnover.line()).with("label", label).with("stated", stated).with("sum", sum.get().toPlainString()),
+            decisions.decide(new Question(
+                    Question.Kind.TOTAL,
+                    String.valueOf(turnover.line()),
+                    Decisions.scope(List.of(label, stated)),
+                    Message.of("sections.disagrees")
+                            .with("line", turnover.line())
+                            .with("label", label)
+                            .with("stated", stated)
+                            .with("sum", sum.get().toPlainString()),
                     List.of(new Choice("as-is", Message.of("sections.store")), Decisions.refusal())));
         }
     }

@@ -9,6 +9,7 @@ import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.layout.Findings;
+import io.landfall.engine.layout.row.CutValue;
 import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.TotalLabel;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
 public final class RowScreen {
     private static final int EDGE = 3;
     private static final int EDGE_BITS = 14;
+    private static final int LAST_ROWS = 50;
     private static final int MAX_SHOWN = 200;
 
     private final List<Column> columns;
@@ -120,6 +122,7 @@ public final class RowScreen {
             }
         }
         return !hasJoinedRows(batch)
+                && !mayBeCut(batch)
                 && firstSparse(batch, typed) < 0
                 && firstOddText(batch, typed, false, all(typed)) < 0;
     }
@@ -142,6 +145,20 @@ public final class RowScreen {
                                 batch.recordStart(row),
                                 Math.min(MAX_SHOWN, batch.recordLength(row)),
                                 charset)));
+    }
+
+    private boolean mayBeCut(SliceBatch batch) {
+        if (batch.firstRow() + batch.rows() <= lastRow) {
+            return false;
+        }
+        CutValue end = new CutValue();
+        for (int row = Math.max(0, batch.rows() - LAST_ROWS); row < batch.rows(); row++) {
+            String record = new String(batch.data(), batch.recordStart(row), batch.recordLength(row), charset);
+            end.add(record.substring(
+                            record.lastIndexOf(batch.context().dialect().delimiter()) + 1)
+                    .strip());
+        }
+        return end.isShort();
     }
 
     /** Whether a record of several lines has the delimiters of several rows. */

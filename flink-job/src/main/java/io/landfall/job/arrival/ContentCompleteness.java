@@ -25,7 +25,8 @@ import java.util.regex.Pattern;
 final class ContentCompleteness {
     private static final int HEAD = 512;
     private static final Pattern TEXT = Pattern.compile("\\.(csv|tsv|txt)$");
-    private static final Pattern WITH_END = Pattern.compile("\\.(gz|zst|bz2|zip|xlsx|xlsm|xlsb|ods|xml|dbf|parquet|avro)$");
+    private static final Pattern WITH_END =
+            Pattern.compile("\\.(gz|zst|bz2|zip|xlsx|xlsm|xlsb|ods|xml|dbf|parquet|avro)$");
 
     private ContentCompleteness() {}
 

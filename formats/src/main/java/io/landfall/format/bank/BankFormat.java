@@ -32,31 +32,33 @@ public final class BankFormat implements Format {
     public Optional<Message> missingEnd(Upload upload) throws IOException {
         byte[] head = upload.bytes().first(EDGE);
         Charset charset = Charset.forName(BankSections.charsetOf(head));
-        return new String(head, charset).contains(BankSections.START) && !new String(upload.bytes().last(EDGE), charset).contains(BankSections.END)
+        return new String(head, charset).contains(BankSections.START)
+                        && !new String(upload.bytes().last(EDGE), charset).contains(BankSections.END)
                 ? Optional.of(Message.of("sections.incomplete").with("mark", BankSections.END))
                 : Optional.empty();
     }
 
     @Override
-    public RecordReader open(DatasetContract contract, Container container, int entry, Syntax syntax) throws IOException {
+    public RecordReader open(DatasetContract contract, Container container, int entry, Syntax syntax)
+            throws IOException {
         return new Documents(new BankSections(container, entry), new RecordBuilder(contract, true));
     }
 
     private record Documents(BankSections sections, RecordBuilder record) implements RecordReader {
-    @Override
-    public List<String> fields() {
-        return record.paths().names();
-    }
+        @Override
+        public List<String> fields() {
+            return record.paths().names();
+        }
 
-    @Override
-    public List<String> unexpected() {
-        return record.unexpected();
-    }
+        @Override
+        public List<String> unexpected() {
+            return record.unexpected();
+        }
 
-    @Override
-    public List<String> missing() {
-        return List.of();
-    }
+        @Override
+        public List<String> missing() {
+            return List.of();
+        }
 
         @Override
         public boolean read(RecordSink sink) throws IOException {

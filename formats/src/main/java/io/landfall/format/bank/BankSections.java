@@ -46,7 +46,8 @@ final class BankSections implements Closeable {
     /** The names of the format prove the charset. The line that declares it is often wrong. */
     static String charsetOf(byte[] head) {
         return Stream.of("UTF-8", "IBM866", "KOI8-R")
-                .filter(name -> Stream.of("Версия", "Кодировка", "Секция").anyMatch(new String(head, Charset.forName(name))::contains))
+                .filter(name -> Stream.of("Версия", "Кодировка", "Секция")
+                        .anyMatch(new String(head, Charset.forName(name))::contains))
                 .findFirst()
                 .orElse("windows-1251");
     }
@@ -67,7 +68,9 @@ final class BankSections implements Closeable {
             if (ENDS.containsValue(name)) {
                 throw misplaced(name);
             }
-            if (header.size() < MAX_LINES && line.length() < 1_000 && FIELD.matcher(line).matches()) {
+            if (header.size() < MAX_LINES
+                    && line.length() < 1_000
+                    && FIELD.matcher(line).matches()) {
                 header.putIfAbsent(name, value);
             }
         }
@@ -92,13 +95,22 @@ final class BankSections implements Closeable {
                 throw misplaced(name);
             }
             if (lines.number() - first > MAX_LINES || characters > MAX_CHARACTERS) {
-                throw new UnreadableFileException(RecordLimits.TOO_LONG, Message.of("sections.long").with("line", first).with("lines", MAX_LINES).with("characters", MAX_CHARACTERS));
+                throw new UnreadableFileException(
+                        RecordLimits.TOO_LONG,
+                        Message.of("sections.long")
+                                .with("line", first)
+                                .with("lines", MAX_LINES)
+                                .with("characters", MAX_CHARACTERS));
             }
-            // A line without a name continues the value above it. No number survives a second value, so its row is rejected.
+            // A line without a name continues the value above it. No number survives a second value, so its row is
+            // rejected.
             Matcher field = FIELD.matcher(line.strip());
             boolean isNamed = field.matches();
             last = isNamed ? name : last;
-            fields.merge(last, (isNamed ? field.group(2) : line).strip(), (one, other) -> one.equals(other) ? one : (one + "\n" + other).strip());
+            fields.merge(
+                    last,
+                    (isNamed ? field.group(2) : line).strip(),
+                    (one, other) -> one.equals(other) ? one : (one + "\n" + other).strip());
         }
         throw cut();
     }
@@ -108,11 +120,15 @@ final class BankSections implements Closeable {
     }
 
     private UnreadableFileException misplaced(String name) {
-        return new UnreadableFileException("corrupt", Message.of("sections.misplaced").with("line", lines.number()).with("text", name));
+        return new UnreadableFileException(
+                "corrupt",
+                Message.of("sections.misplaced").with("line", lines.number()).with("text", name));
     }
 
     private UnreadableFileException cut() {
-        return new UnreadableFileException("truncated", Message.of("sections.cut").with("line", lines.number()).with("mark", END));
+        return new UnreadableFileException(
+                "truncated",
+                Message.of("sections.cut").with("line", lines.number()).with("mark", END));
     }
 
     @Override

@@ -70,10 +70,16 @@ public final class BankStatement {
                 continue;
             }
             if (++periods > MAX_PERIODS) {
-                throw new UnreadableFileException(RecordLimits.TOO_LONG, Message.of("sections.many").with("line", section.line()).with("max", MAX_PERIODS));
+                throw new UnreadableFileException(
+                        RecordLimits.TOO_LONG,
+                        Message.of("sections.many").with("line", section.line()).with("max", MAX_PERIODS));
             }
-            section.fields().entrySet().removeIf(field -> !KEPT.contains(field.getKey()) || field.getValue().length() > MAX_VALUE_LENGTH);
-            accounts.computeIfAbsent(section.get(NUMBER), any -> new ArrayList<>()).add(section);
+            section.fields()
+                    .entrySet()
+                    .removeIf(field ->
+                            !KEPT.contains(field.getKey()) || field.getValue().length() > MAX_VALUE_LENGTH);
+            accounts.computeIfAbsent(section.get(NUMBER), any -> new ArrayList<>())
+                    .add(section);
         }
         header.putAll(sections.header());
         accounts.replaceAll((number, all) -> outermost(all));
@@ -81,10 +87,13 @@ public final class BankStatement {
 
     /** In the order of time. Some banks state the whole period, and then each of its days. */
     private static List<Section> outermost(List<Section> periods) {
-        periods.sort(Comparator.comparing((Section period) -> sortable(period.get(FROM))).thenComparing(BankStatement::end, Comparator.reverseOrder()));
+        periods.sort(Comparator.comparing((Section period) -> sortable(period.get(FROM)))
+                .thenComparing(BankStatement::end, Comparator.reverseOrder()));
         List<Section> outer = new ArrayList<>();
         for (Section period : periods) {
-            if (outer.isEmpty() || end(period).isEmpty() || end(period).compareTo(end(outer.get(outer.size() - 1))) > 0) {
+            if (outer.isEmpty()
+                    || end(period).isEmpty()
+                    || end(period).compareTo(end(outer.get(outer.size() - 1))) > 0) {
                 outer.add(period);
             }
         }
@@ -118,15 +127,20 @@ public final class BankStatement {
     }
 
     private boolean isOwn(Section document, String party) {
-        return Stream.of(document.get(party + "Счет"), document.get(party + NUMBER)).anyMatch(number -> !number.isEmpty() && accounts.containsKey(number));
+        return Stream.of(document.get(party + "Счет"), document.get(party + NUMBER))
+                .anyMatch(number -> !number.isEmpty() && accounts.containsKey(number));
     }
 
     private static Optional<BigDecimal> amount(String text) {
-        return Optional.of(text.replace(" ", "")).filter(AMOUNT.asMatchPredicate()).map(digits -> new BigDecimal(digits.replace(',', '.')));
+        return Optional.of(text.replace(" ", ""))
+                .filter(AMOUNT.asMatchPredicate())
+                .map(digits -> new BigDecimal(digits.replace(',', '.')));
     }
 
     private static Optional<BigDecimal> stated(List<Section> periods, String label) {
-        return periods.stream().flatMap(period -> amount(period.get(label)).stream()).reduce(BigDecimal::add);
+        return periods.stream()
+                .flatMap(period -> amount(period.get(label)).stream())
+                .reduce(BigDecimal::add);
     }
 
     /** Those that the file states. */
@@ -134,7 +148,12 @@ public final class BankStatement {
         List<Section> periods = accounts.values().stream().flatMap(List::stream).toList();
         return Stream.of(RECEIVED, PAID)
                 .flatMap(label -> stated(periods, label)
-                        .map(sum -> new Turnover(periods.get(0).line(), label, sum, Optional.of(sums.getOrDefault(label, BigDecimal.ZERO)).filter(any -> isSummed)))
+                        .map(sum -> new Turnover(
+                                periods.get(0).line(),
+                                label,
+                                sum,
+                                Optional.of(sums.getOrDefault(label, BigDecimal.ZERO))
+                                        .filter(any -> isSummed)))
                         .stream())
                 .toList();
     }
@@ -145,10 +164,16 @@ public final class BankStatement {
         int count = 0;
         for (List<Section> periods : accounts.values()) {
             String suffix = ++count == 1 ? "" : "." + count;
-            Stream.of(FROM, OPENING).forEach(name -> parameters.putIfAbsent(name + suffix, periods.get(0).get(name)));
-            Stream.of(TO, CLOSING).forEach(name -> parameters.putIfAbsent(name + suffix, periods.get(periods.size() - 1).get(name)));
+            Stream.of(FROM, OPENING)
+                    .forEach(name ->
+                            parameters.putIfAbsent(name + suffix, periods.get(0).get(name)));
+            Stream.of(TO, CLOSING)
+                    .forEach(name -> parameters.putIfAbsent(
+                            name + suffix, periods.get(periods.size() - 1).get(name)));
             parameters.put(NUMBER + suffix, periods.get(0).get(NUMBER));
-            Stream.of(RECEIVED, PAID).forEach(name -> stated(periods, name).ifPresent(sum -> parameters.put(name + suffix, sum.toPlainString())));
+            Stream.of(RECEIVED, PAID)
+                    .forEach(name ->
+                            stated(periods, name).ifPresent(sum -> parameters.put(name + suffix, sum.toPlainString())));
         }
         return parameters;
     }

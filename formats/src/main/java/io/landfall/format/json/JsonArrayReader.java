@@ -134,6 +134,14 @@ public final class JsonArrayReader implements RecordReader {
                     skip();
                 }
             }
+            for (long index = 0;
+                    here == JsonToken.START_ARRAY && !found && parser.nextToken() != JsonToken.END_ARRAY;
+                    index++) {
+                found = step.equals(String.valueOf(index));
+                if (!found) {
+                    skip();
+                }
+            }
             here = found ? parser.currentToken() : null;
         }
         if (here != opening) {
@@ -165,7 +173,7 @@ public final class JsonArrayReader implements RecordReader {
         }
         if (token.isStructEnd()) {
             for (int left = path.size(); left > 0; left--) {
-                finishObject();
+                finishWrapper();
             }
             if (parser.nextToken() != null) {
                 throw new UnreadableFileException(
@@ -247,9 +255,8 @@ public final class JsonArrayReader implements RecordReader {
     }
 
     /** Reads what follows the array in an object around it. */
-    private void finishObject() throws IOException {
-        while (parser.nextToken() == JsonToken.FIELD_NAME) {
-            parser.nextToken();
+    private void finishWrapper() throws IOException {
+        while (parser.nextToken() != null && !parser.currentToken().isStructEnd()) {
             skip();
         }
         if (parser.currentToken() == null) {

@@ -7,9 +7,11 @@ import io.landfall.format.record.RecordSink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Collects the names of all fields in JSON records. Those of nested objects are paths, such as {@code address.city}. */
 public final class JsonFields implements RecordSink {
@@ -23,6 +25,15 @@ public final class JsonFields implements RecordSink {
     private final Map<String, Boolean> nested = new LinkedHashMap<>();
 
     private final Map<String, Boolean> top = new LinkedHashMap<>();
+
+    private final Set<String> numeric = new HashSet<>();
+
+    /** The fields that never have a number without quotes, if others do. */
+    public List<String> quoted() {
+        return numeric.isEmpty() || nested.size() > MOST
+                ? List.of()
+                : names().stream().filter(name -> !numeric.contains(name)).toList();
+    }
 
     /** The names in the order in which they came. */
     public List<String> names() {
@@ -88,6 +99,9 @@ public final class JsonFields implements RecordSink {
             } else {
                 if (nested.size() <= MOST) {
                     nested.merge(name, value != JsonToken.VALUE_NULL, Boolean::logicalOr);
+                    if (value.isNumeric()) {
+                        numeric.add(name);
+                    }
                 }
                 parser.skipChildren();
             }

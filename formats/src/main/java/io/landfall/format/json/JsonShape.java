@@ -28,6 +28,9 @@ public final class JsonShape {
     private static final int MAX_NAMES = 5_000;
     private static final int MAX_CANDIDATES = 200;
 
+    /** Elements of an array that has facts about the export beside the array of the rows. */
+    private static final int MAX_WRAPPER = 4;
+
     /** Rows whose names are collected. */
     private static final int EXAMPLES = 100;
 
@@ -175,6 +178,9 @@ public final class JsonShape {
         Set<String> names = new LinkedHashSet<>();
         List<String> texts = new ArrayList<>();
         List<String> firstArray = new ArrayList<>();
+        Set<String> innerNames = new LinkedHashSet<>();
+        String innerPlace = "";
+        long innerRows = 0;
         long length = 0;
         long objects = 0;
         long arrays = 0;
@@ -183,9 +189,8 @@ public final class JsonShape {
             if (token == JsonToken.START_OBJECT && objects++ < MAX_NAMES) {
                 element(names, texts);
             } else if (token == JsonToken.START_ARRAY && arrays++ == 0) {
-                while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    keep(firstArray, text());
-                }
+                innerPlace = (path.isEmpty() ? "" : path + ".") + (length - 1);
+                innerRows = inner(innerNames, firstArray);
             } else {
                 keep(texts, text());
             }
@@ -193,12 +198,33 @@ public final class JsonShape {
         if (lists.size() < MAX_CANDIDATES && areNames(texts)) {
             lists.put(path, texts);
         }
-        if (objects > 0 && objects >= arrays) {
+        if (arrays == 1
+                && innerRows > 0
+                && length <= MAX_WRAPPER
+                && 2 * names.stream().filter(innerNames::contains).count() <= names.size()) {
+            add(Syntax.ofRecords(innerPlace), innerRows, innerNames);
+        } else if (objects > 0 && objects >= arrays) {
             add(Syntax.ofRecords(path), objects, names);
         } else if (!firstArray.isEmpty()) {
             add(Syntax.ofRecords(Kind.ARRAYS, path, List.of()), arrays, firstArray);
         }
         return objects + arrays == 0 ? length : -1;
+    }
+
+    /** Passes an array in an array. Returns its length if it has only objects, or else 0. */
+    private long inner(Set<String> names, List<String> texts) throws IOException {
+        long objects = 0;
+        boolean hasOthers = false;
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            if (parser.currentToken() == JsonToken.START_OBJECT) {
+                objects++;
+                element(names, new ArrayList<>());
+            } else {
+                hasOthers = true;
+            }
+            keep(texts, text());
+        }
+        return hasOthers ? 0 : objects;
     }
 
     private void element(Set<String> names, List<String> texts) throws IOException {

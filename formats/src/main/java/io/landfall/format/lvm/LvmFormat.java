@@ -27,7 +27,8 @@ public final class LvmFormat implements Format {
 
     @Override
     public boolean recognises(Container.Document document, String head) {
-        return Format.printableFrom("L", head).matches("LabVIEWMeasurement,*+(Writer_|Reader_|Separator|X_Columns|Descr|\\*).*");
+        return Format.printableFrom("L", head)
+                .matches("LabVIEWMeasurement,*+(Writer_|Reader_|Separator|X_Columns|Descr|\\*).*");
     }
 
     @Override
@@ -41,7 +42,8 @@ public final class LvmFormat implements Format {
     }
 
     @Override
-    public RecordReader open(DatasetContract contract, Container container, int entry, Syntax syntax) throws IOException {
+    public RecordReader open(DatasetContract contract, Container container, int entry, Syntax syntax)
+            throws IOException {
         return new LvmReader(lines(container, entry, syntax), contract);
     }
 

@@ -56,7 +56,8 @@ final class LvmLines implements Closeable {
         }
         String[] cells = text.split(separator.isEmpty() ? "\t" : separator, MAX_CELLS + 1);
         if (cells.length > MAX_CELLS) {
-            throw new UnreadableFileException("too-many-columns", Message.of("reading.many-columns").with("max", MAX_CELLS));
+            throw new UnreadableFileException(
+                    "too-many-columns", Message.of("reading.many-columns").with("max", MAX_CELLS));
         }
         int extent = 0;
         for (int i = 0; i < cells.length; i++) {
@@ -67,7 +68,8 @@ final class LvmLines implements Closeable {
     }
 
     private static String unescaped(String cell) {
-        return ESCAPE.matcher(cell).replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
+        return ESCAPE.matcher(cell)
+                .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
     }
 
     /** Reads the header of the file. */
@@ -93,18 +95,26 @@ final class LvmLines implements Closeable {
             header.put(name, cells);
             characters += text.length();
             if (header.size() > MAX_HEADER_LINES || characters > MAX_HEADER_CHARACTERS) {
-                throw new UnreadableFileException(RecordLimits.TOO_LONG, Message.of("sections.long").with("line", start).with("lines", MAX_HEADER_LINES).with("characters", MAX_HEADER_CHARACTERS));
+                throw new UnreadableFileException(
+                        RecordLimits.TOO_LONG,
+                        Message.of("sections.long")
+                                .with("line", start)
+                                .with("lines", MAX_HEADER_LINES)
+                                .with("characters", MAX_HEADER_CHARACTERS));
             }
         }
         throw cut(END_OF_HEADER);
     }
 
     private UnreadableFileException cut(String mark) {
-        return new UnreadableFileException("truncated", Message.of("sections.cut").with("line", line()).with("mark", mark));
+        return new UnreadableFileException(
+                "truncated", Message.of("sections.cut").with("line", line()).with("mark", mark));
     }
 
     UnreadableFileException misplaced() {
-        return new UnreadableFileException("corrupt", Message.of("sections.misplaced").with("line", line()).with("text", UntrustedText.line(text, 60)));
+        return new UnreadableFileException(
+                "corrupt",
+                Message.of("sections.misplaced").with("line", line()).with("text", UntrustedText.line(text, 60)));
     }
 
     long line() {

@@ -81,7 +81,13 @@ final class LvmReader implements RecordReader {
             return;
         }
         byte[] raw = lines.text().getBytes(StandardCharsets.UTF_8);
-        sink.malformed(lines.line(), "fields", Message.of("sections.wide").with("found", cells.size()).with("names", current.width()), raw, 0, raw.length);
+        sink.malformed(
+                lines.line(),
+                "fields",
+                Message.of("sections.wide").with("found", cells.size()).with("names", current.width()),
+                raw,
+                0,
+                raw.length);
     }
 
     @Override

@@ -35,21 +35,31 @@ final class LvmSegment {
     private record Field(int cell, Optional<Axis> axis, boolean isText) {}
 
     /** A segment from its header and its line of names, with the header of the file's first segment. */
-    LvmSegment(Map<String, List<String>> header, List<String> names, Map<String, List<String>> first, boolean hasTimes) {
+    LvmSegment(
+            Map<String, List<String>> header, List<String> names, Map<String, List<String>> first, boolean hasTimes) {
         this.header = header;
         this.width = names.size();
         Optional<Axis> common = axis(1, first);
         for (int cell = 0; cell < width; cell++) {
             String name = names.get(cell);
             if (name.equals(X)) {
-                addAxis(cell == 0 ? "" : at(names, cell + 1), cell + 1, new Field(cell, common.filter(any -> !hasTimes), false));
+                addAxis(
+                        cell == 0 ? "" : at(names, cell + 1),
+                        cell + 1,
+                        new Field(cell, common.filter(any -> !hasTimes), false));
                 continue;
             }
             Optional<Axis> own = axis(cell, first);
-            if (!hasTimes && own.isPresent() && !own.equals(common) && !setting(header, "Samples", cell).equals("0")) {
+            if (!hasTimes
+                    && own.isPresent()
+                    && !own.equals(common)
+                    && !setting(header, "Samples", cell).equals("0")) {
                 addAxis(name, cell, new Field(0, own, false));
             }
-            add(name.isEmpty() ? "Untitled" : name, setting(header, "Y_Unit_Label", cell), new Field(cell, Optional.empty(), name.equals(COMMENT)));
+            add(
+                    name.isEmpty() ? "Untitled" : name,
+                    setting(header, "Y_Unit_Label", cell),
+                    new Field(cell, Optional.empty(), name.equals(COMMENT)));
         }
     }
 
@@ -72,15 +82,18 @@ final class LvmSegment {
     private Optional<Axis> axis(int cell, Map<String, List<String>> first) {
         String written = setting(header, "X0", cell);
         long micros = start(first, cell)
-                .filter(any -> written.equals(setting(first, "X0", cell)) && List.of("", "Time").contains(setting(header, "X_Dimension", cell)))
+                .filter(any -> written.equals(setting(first, "X0", cell))
+                        && List.of("", "Time").contains(setting(header, "X_Dimension", cell)))
                 .flatMap(from -> start(header, cell).map(to -> ChronoUnit.MICROS.between(from, to)))
                 .orElse(0L);
         BigDecimal origin = number(written).orElse(BigDecimal.ZERO).add(BigDecimal.valueOf(micros, 6));
-        return number(setting(header, "Delta_X", cell)).map(step -> new Axis(origin.stripTrailingZeros(), step.stripTrailingZeros()));
+        return number(setting(header, "Delta_X", cell))
+                .map(step -> new Axis(origin.stripTrailingZeros(), step.stripTrailingZeros()));
     }
 
     private static Optional<LocalDateTime> start(Map<String, List<String>> header, int cell) {
-        String written = setting(header, "Date", cell) + " " + setting(header, "Time", cell).replace(',', '.');
+        String written = setting(header, "Date", cell) + " "
+                + setting(header, "Time", cell).replace(',', '.');
         try {
             return Optional.of(LocalDateTime.parse(START.matcher(written).replaceFirst("$1-$2-$3T$4")));
         } catch (DateTimeParseException e) {
@@ -124,6 +137,8 @@ final class LvmSegment {
     }
 
     private String position(Axis axis) {
-        return ShortestDecimal.of(axis.first().add(axis.step().multiply(BigDecimal.valueOf(samples)), DIGITS).doubleValue());
+        return ShortestDecimal.of(axis.first()
+                .add(axis.step().multiply(BigDecimal.valueOf(samples)), DIGITS)
+                .doubleValue());
     }
 }

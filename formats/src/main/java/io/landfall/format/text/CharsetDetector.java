@@ -11,11 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
  * Detects the charset of a text from its bytes: zero bytes of UTF-16, valid UTF-8 sequences, expected words, and
- * otherwise letter statistics of Russian ({@link CyrillicCandidate}) and western languages ({@link WesternCandidate}).
+ * otherwise letter statistics of Russian ({@link CyrillicCandidate}), western ({@link WesternCandidate}) and
+ * Central European languages ({@link CentralCandidate}).
  * An uncertain result is rejected, because a wrong charset would silently store wrong text.
  */
 final class CharsetDetector {
@@ -80,6 +82,10 @@ final class CharsetDetector {
             return proven.iterator().next();
         }
         WesternCandidate western = WesternCandidate.of(sample);
+        Optional<CentralCandidate> central = certain(CentralCandidate.readings(sample));
+        if (central.isPresent() && !western.isCertain()) {
+            return central.get().charset();
+        }
         if (western.isSymbolsOnly() || western.isCertain()) {
             return western.charset();
         }
@@ -115,12 +121,11 @@ final class CharsetDetector {
         Collection<String> proven = proven(expectedWords);
         List<CyrillicCandidate> readings = CyrillicCandidate.readings(distinctWords());
         CyrillicCandidate best = readings.get(0);
+        List<CentralCandidate> central = CentralCandidate.readings(sample);
         if (isDeclared && !Charset.forName(declared).equals(StandardCharsets.UTF_8)) {
             String name = Charset.forName(declared).name();
             boolean isRefuted = proven.isEmpty()
-                    ? CyrillicCandidate.CHARSETS.contains(name)
-                            && !best.charset().equals(name)
-                            && best.isCertain(readings.get(1))
+                    ? isContradicted(name, readings, central)
                     : !proven.contains(name)
                             && expectedWords.stream()
                                     .noneMatch(word -> word.chars().anyMatch(c -> c > 0x7F)
@@ -133,9 +138,46 @@ final class CharsetDetector {
         if (proven.size() == 1) {
             return List.copyOf(proven);
         }
-        if (western.isSymbolsOnly() || western.isCertain()) {
+        if (certain(central).isPresent()) {
+            return List.of(central.get(0).charset());
+        }
+        boolean isWestern = western.isSymbolsOnly() || western.isCertain();
+        boolean isLikely = central.stream().anyMatch(CentralCandidate::isLikely);
+        if (isWestern && !isLikely) {
             return List.of(western.charset());
         }
+        if (central.isEmpty() || best.hasWords()) {
+            return cyrillicOrWestern(readings);
+        }
+        List<String> possible = new ArrayList<>(
+                central.stream().limit(2).map(CentralCandidate::charset).toList());
+        possible.add(isLikely ? possible.size() : 0, "windows-1252");
+        possible.add("windows-1251");
+        return possible.subList(0, 3);
+    }
+
+    private static Optional<CentralCandidate> certain(List<CentralCandidate> readings) {
+        return readings.stream()
+                .filter(each -> readings.size() == 1 && each.isCertain())
+                .findFirst();
+    }
+
+    /** Only a charset that is compared can lose. */
+    private static boolean isContradicted(
+            String declared, List<CyrillicCandidate> cyrillic, List<CentralCandidate> central) {
+        boolean isCompared =
+                CyrillicCandidate.CHARSETS.contains(declared) || CentralCandidate.CHARSETS.contains(declared);
+        if (certain(central).isPresent()) {
+            return (isCompared || List.of("windows-1252", "ISO-8859-1").contains(declared))
+                    && !central.get(0).agreesWith(declared);
+        }
+        return isCompared
+                && !cyrillic.get(0).charset().equals(declared)
+                && cyrillic.get(0).isCertain(cyrillic.get(1));
+    }
+
+    private static List<String> cyrillicOrWestern(List<CyrillicCandidate> readings) {
+        CyrillicCandidate best = readings.get(0);
         List<String> possible = new ArrayList<>(readings.stream()
                 .filter(reading -> reading.isPossible(best))
                 .limit(2)

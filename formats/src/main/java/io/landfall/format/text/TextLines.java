@@ -34,7 +34,9 @@ public final class TextLines implements Closeable {
         while (readLine()) {
             String line = new String(bytes.array(), 0, bytes.length(), charset).replace("\u001A", "");
             if (line.indexOf('\uFFFD') >= 0) {
-                throw new UnreadableFileException("charset", Message.of("sections.charset").with("line", number).with("charset", charset.name()));
+                throw new UnreadableFileException(
+                        "charset",
+                        Message.of("sections.charset").with("line", number).with("charset", charset.name()));
             }
             if (!line.isBlank()) {
                 return line;
@@ -59,7 +61,12 @@ public final class TextLines implements Closeable {
             }
             bytes.add(block, start, at - start);
             if (bytes.length() > MAX_MEGABYTES << 20) {
-                throw new UnreadableFileException(RecordLimits.TOO_LONG, Message.of("text.long-record").with("line", number).with("megabytes", MAX_MEGABYTES).with("cause", Message.of("text.perhaps-binary")));
+                throw new UnreadableFileException(
+                        RecordLimits.TOO_LONG,
+                        Message.of("text.long-record")
+                                .with("line", number)
+                                .with("megabytes", MAX_MEGABYTES)
+                                .with("cause", Message.of("text.perhaps-binary")));
             }
         } while (at == filled && fill());
         afterCr = at < filled && block[at++] == '\r';

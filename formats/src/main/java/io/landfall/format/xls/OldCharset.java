@@ -67,7 +67,9 @@ final class OldCharset {
         } else if (in.getSid() == CodepageRecord.sid) {
             int page = in.readUShort();
             String name = page == 0 ? "UTF-16" : CodePageUtil.codepageToEncoding(page, true);
-            declared = Charset.isSupported(name) && !TextCharset.isUtf16(name) ? Charset.forName(name).name() : "";
+            declared = Charset.isSupported(name) && !TextCharset.isUtf16(name)
+                    ? Charset.forName(name).name()
+                    : "";
         } else if (in.getSid() == FontRecord.sid && in.remaining() > CHARSET_OF_FONT) {
             Optional.ofNullable(FontCharset.valueOf(Byte.toUnsignedInt(in.readRemainder()[CHARSET_OF_FONT])))
                     .map(FontCharset::getCharset)
@@ -91,7 +93,11 @@ final class OldCharset {
         }
         InputStream sample = new ByteArrayInputStream(texts.toString().getBytes(StandardCharsets.ISO_8859_1));
         List<String> possible = TextCharset.candidates(CsvDialect.FIND_CHARSET, sample, List.of());
-        Optional<String> ofFont = possible.stream().filter(ofFonts::contains).findFirst();
+        // Against a declared code page, a font only confirms the likeliest reading.
+        Optional<String> ofFont = possible.stream()
+                .limit(declared.isEmpty() ? possible.size() : 1)
+                .filter(ofFonts::contains)
+                .findFirst();
         if (ofFont.isPresent()) {
             return ofFont.get();
         }
@@ -99,7 +105,8 @@ final class OldCharset {
             return possible.equals(List.of(CYRILLIC)) ? CYRILLIC : WESTERN;
         }
         if (ofFonts.size() != 1 && possible.size() != 1) {
-            throw new UnreadableFileException("charset-unsure", Message.of("sheet.code-page").with("charsets", possible));
+            throw new UnreadableFileException(
+                    "charset-unsure", Message.of("sheet.code-page").with("charsets", possible));
         }
         return (ofFonts.size() == 1 ? ofFonts : possible).iterator().next();
     }

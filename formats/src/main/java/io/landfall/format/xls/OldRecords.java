@@ -28,7 +28,8 @@ final class OldRecords {
     private static final int BEFORE_TOKENS = 22;
 
     /** The tokens of SUM or SUBTOTAL of one range, in hexadecimal. */
-    private static final Pattern SUM = Pattern.compile("[246]5.{12}(1910.{4}|[246]2010400)|1e.{4}[246]5.{12}[246]2025801");
+    private static final Pattern SUM =
+            Pattern.compile("[246]5.{12}(1910.{4}|[246]2010400)|1e.{4}[246]5.{12}[246]2025801");
 
     private static final int ROW_MASK = 0x3FFF;
 
@@ -61,9 +62,13 @@ final class OldRecords {
         }
         byte[] old = in.readRemainder();
         byte[] bytes = new byte[2 * (old.length + STYLE_BYTES)];
-        ByteBuffer record = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(Integer.BYTES);
+        ByteBuffer record =
+                ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(Integer.BYTES);
         if (place.isPresent()) {
-            putText(type, place.get().text(old, charset), record.put(old, 0, place.get().offset()));
+            putText(
+                    type,
+                    place.get().text(old, charset),
+                    record.put(old, 0, place.get().offset()));
         } else if (type == FormulaRecord.sid) {
             putFormula(old, record);
         } else {
@@ -86,7 +91,8 @@ final class OldRecords {
     /** Keeps the stored value, and the tokens of a sum, whose columns get a second byte. */
     private static void putFormula(byte[] old, ByteBuffer record) {
         record.put(old, 0, BEFORE_TOKENS - Short.BYTES);
-        if (!SUM.matcher(HexFormat.of().formatHex(old, BEFORE_TOKENS, old.length)).matches()) {
+        if (!SUM.matcher(HexFormat.of().formatHex(old, BEFORE_TOKENS, old.length))
+                .matches()) {
             record.putShort((short) 0);
             return;
         }

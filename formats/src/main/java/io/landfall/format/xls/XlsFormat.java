@@ -54,7 +54,7 @@ public final class XlsFormat implements BookFormat {
                 throw new UnreadableFileException("no-sheet", Message.of("sheet.other-document"));
             }
             try (InputStream texts = root.createDocumentInputStream(root.getEntryCaseInsensitive(name));
-InputStream records = root.createDocumentInputStream(root.getEntryCaseInsensitive(name))) {
+                    InputStream records = root.createDocumentInputStream(root.getEntryCaseInsensitive(name))) {
                 new XlsRecords(book, OldCharset.of(texts)).read(records);
             }
         } catch (EncryptedDocumentException e) {

@@ -59,7 +59,8 @@ final class BinaryBook {
 
     static SharedTexts strings(ZipParts parts, String part) throws IOException {
         SharedTexts strings = new SharedTexts();
-        BinaryPart.read(parts, part, IntStream.of(TEXT), (type, record) -> strings.add(BinaryPart.text(record.position(1))));
+        BinaryPart.read(
+                parts, part, IntStream.of(TEXT), (type, record) -> strings.add(BinaryPart.text(record.position(1))));
         return strings;
     }
 
@@ -67,7 +68,11 @@ final class BinaryBook {
         BinaryBook styles = new BinaryBook();
         Optional<String> part = workbook.part("styles");
         if (part.isPresent()) {
-            BinaryPart.read(parts, part.get(), IntStream.of(FONT, FORMAT, STYLE, BEGIN_CELL_STYLES, END_CELL_STYLES), styles::take);
+            BinaryPart.read(
+                    parts,
+                    part.get(),
+                    IntStream.of(FONT, FORMAT, STYLE, BEGIN_CELL_STYLES, END_CELL_STYLES),
+                    styles::take);
         }
         return new CellFormats(styles.numbers, styles.texts);
     }

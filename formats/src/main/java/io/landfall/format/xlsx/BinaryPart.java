@@ -51,7 +51,8 @@ final class BinaryPart extends XSSFBParser {
     static String text(ByteBuffer record) {
         int length = record.getInt();
         int bytes = length == -1 ? 0 : Math.multiplyExact(length, Character.BYTES);
-        String text = new String(record.array(), record.arrayOffset() + record.position(), bytes, StandardCharsets.UTF_16LE);
+        String text =
+                new String(record.array(), record.arrayOffset() + record.position(), bytes, StandardCharsets.UTF_16LE);
         record.position(record.position() + bytes);
         return text;
     }

@@ -36,7 +36,8 @@ final class BinarySheet {
     private static final int MERGE = 176;
 
     /** The tokens of SUM or SUBTOTAL of one range, in hexadecimal. */
-    private static final Pattern SUM = Pattern.compile("[246]5.{24}(1910.{4}|[246]2010400)|1e(09|6d)00[246]5.{24}[246]2025801");
+    private static final Pattern SUM =
+            Pattern.compile("[246]5.{24}(1910.{4}|[246]2010400)|1e(09|6d)00[246]5.{24}[246]2025801");
 
     private static final int SUM_BYTES = 17;
     private static final int SUBTOTAL_BYTES = 20;
@@ -53,7 +54,8 @@ final class BinarySheet {
     }
 
     void read(ZipParts parts, String part) throws IOException {
-        IntStream types = IntStream.concat(IntStream.rangeClosed(ROW, LAST_SHORT), IntStream.of(RICH_TEXT, END_OF_CELLS, MERGE));
+        IntStream types =
+                IntStream.concat(IntStream.rangeClosed(ROW, LAST_SHORT), IntStream.of(RICH_TEXT, END_OF_CELLS, MERGE));
         BinaryPart.read(parts, part, types, this::take);
         if (!isComplete) {
             throw new EOFException();

@@ -40,8 +40,7 @@ final class Workbook {
                 .findFirst()
                 .orElse("xl/workbook.xml");
         byId.putAll(relations(main));
-        byId
-                .values()
+        byId.values()
                 .forEach(relation -> byType.putIfAbsent(
                         relation.type().substring(relation.type().lastIndexOf('/') + 1), relation.target()));
         isBinary = main.endsWith(".bin");
@@ -56,7 +55,10 @@ final class Workbook {
                 } else if (xml.starts("calcPr")) {
                     book.recalculates(xml.flag("fullCalcOnLoad"));
                 } else if (xml.starts("sheet")) {
-                    addSheet(xml.attribute("id").orElse(""), name(xml, "name"), !xml.attribute("state").orElse("visible").equals("visible"));
+                    addSheet(
+                            xml.attribute("id").orElse(""),
+                            name(xml, "name"),
+                            !xml.attribute("state").orElse("visible").equals("visible"));
                 }
             }
         }

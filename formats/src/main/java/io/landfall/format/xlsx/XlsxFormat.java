@@ -43,10 +43,10 @@ public final class XlsxFormat implements BookFormat {
             book.sheet(sheet.name(), sheet.hidden());
             try {
                 if (workbook.isBinary()) {
-new BinarySheet(strings, formats, book).read(parts, sheet.part());
-} else {
-rows(parts, sheet.part(), strings, formats, book);
-}
+                    new BinarySheet(strings, formats, book).read(parts, sheet.part());
+                } else {
+                    rows(parts, sheet.part(), strings, formats, book);
+                }
             } catch (IOException e) {
                 if (!(BookFormat.classified(e) instanceof UnreadableFileException damage)) {
                     throw e;

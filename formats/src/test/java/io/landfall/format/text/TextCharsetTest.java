@@ -196,15 +196,13 @@ class TextCharsetTest {
     }
 
     @Test
-    void doesNotTakeOtherLanguagesOfEuropeForWesternOnes() {
+    void doesNotTakeOtherLanguagesOfEuropeForWesternOnes() throws IOException {
         for (String text : List.of(
                 "prędkość;ciśnienie;źródło;łączny\n1;2;3;4\n",
                 "rychlost;český;měření;průměr;žlutý\n",
                 "sebesség;hőmérséklet;mért érték;fűtés\n")) {
-            assertThatThrownBy(() -> find(in("windows-1250", text)))
-                    .isInstanceOfSatisfying(
-                            UnreadableFileException.class,
-                            e -> assertThat(e.reason()).isEqualTo("charset-unsure"));
+            assertThat(TextCharset.candidates("auto", new ByteArrayInputStream(in("windows-1250", text)), List.of()))
+                    .startsWith("windows-1250");
         }
     }
 

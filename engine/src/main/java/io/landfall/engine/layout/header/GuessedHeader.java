@@ -6,6 +6,7 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.LineAbove;
 import io.landfall.engine.layout.row.Remarks;
 import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.row.UnitRows;
@@ -60,10 +61,12 @@ public final class GuessedHeader {
                 && (bottom < 0 || rows.get(bottom).filled() < rows.get(data).filled())) {
             return stacked(data);
         }
-        if (data - 1 > bottom && NumberedHeader.namesAColumn(rows.get(data - 1), shape) && !UnitRows.isNumbering(rows.get(data - 1))) {
-return stacked(data - 1);
-}
-if (bottom >= 0) {
+        if (data - 1 > bottom
+                && NumberedHeader.namesAColumn(rows.get(data - 1), shape)
+                && !UnitRows.isNumbering(rows.get(data - 1))) {
+            return stacked(data - 1);
+        }
+        if (bottom >= 0) {
             return stacked(bottom);
         }
         if (data > 0
@@ -149,6 +152,15 @@ if (bottom >= 0) {
 
     /** The header that ends in this row, or above it if this row has units. */
     private Frame stacked(int last) {
+        if (last > 0 && LineAbove.hasNames(rows.get(last - 1), rows.get(last))) {
+            return Frame.of(rows, last - 1, last + 1);
+        }
+        if (last > 0
+                && !rows.get(last).isOfSheet()
+                && LineAbove.hasUnits(rows.get(last - 1), rows.get(last))
+                && !(last > 1 && isBelowAlike(last - 1) && isNames(last - 2))) {
+            return Frame.of(rows, last, last + 1);
+        }
         int bottom = last;
         while (isBelowAlike(bottom) && isNames(bottom - 1) && isNoNames(bottom)) {
             bottom--;

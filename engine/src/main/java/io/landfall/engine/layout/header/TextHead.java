@@ -85,7 +85,7 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
         if (decisions.neverWaits()) {
             return marked(bytes, declared); // rows with invalid bytes are rejected
         }
-        byte[] example = example(bytes);
+        byte[] example = example(bytes, candidates);
         return decisions.decide(new Question(
                 Question.Kind.CHARSET,
                 "",
@@ -100,13 +100,16 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
                         .toList()));
     }
 
-    /** The first word that is not ASCII. */
-    private static byte[] example(TextSource.Bytes bytes) throws IOException {
+    /** The first word that the two likeliest charsets read differently. */
+    private static byte[] example(TextSource.Bytes bytes, List<String> charsets) throws IOException {
         ByteArrayOutputStream word = new ByteArrayOutputStream();
         boolean isFound = false;
         try (InputStream in = new BufferedInputStream(bytes.open())) {
             for (int next = in.read(); next >= 0; next = in.read()) {
-                isFound |= next > 0x7F;
+                byte[] sign = {(byte) next};
+                isFound |= next > 0x7F
+                        && !new String(sign, Charset.forName(charsets.get(0)))
+                                .equals(new String(sign, Charset.forName(charsets.get(1))));
                 word.write(next);
                 if (next < 'A' || word.size() > 40) {
                     if (isFound) {

@@ -40,6 +40,9 @@ public record Frame(List<Row> titles, List<Row> header, List<Row> units, List<St
 
     /** Joins a stacked header from top to bottom. The name of a group holds up to the next one. */
     private static List<String> joined(List<Row> header) {
+        if (header.size() == 2 && LineAbove.hasNames(header.get(0), header.get(1))) {
+            return LineAbove.names(header.get(0), header.get(1));
+        }
         int width = header.stream().mapToInt(Row::size).max().orElse(0);
         String[] current = new String[header.size()];
         Arrays.fill(current, "");
@@ -143,6 +146,12 @@ public record Frame(List<Row> titles, List<Row> header, List<Row> units, List<St
 
     /** What the row of units says of a field; empty if nothing. */
     public String unit(int field) {
+        if (units.isEmpty()
+                && !titles.isEmpty()
+                && !header.isEmpty()
+                && LineAbove.hasUnits(titles.get(titles.size() - 1), header.get(0))) {
+            return LineAbove.unit(titles.get(titles.size() - 1), field);
+        }
         String unit = units.isEmpty() || UnitRows.isNumbering(units.get(0))
                 ? ""
                 : HeaderKey.tidy(units.get(0).text(field))

@@ -16,6 +16,7 @@ public final class RowLengths {
     private final int named;
     private final int required;
     private final Map<Integer, Long> shorter = new HashMap<>();
+    private final CutValue end = new CutValue();
     private long rows;
     private long trailing;
     private long emptyEnds;
@@ -42,6 +43,9 @@ public final class RowLengths {
     public void add(Row row) {
         rows++;
         last = row;
+        if (!row.isOfSheet() && row.size() > 0) {
+            end.add(row.text(row.size() - 1));
+        }
         if (row.size() >= required && row.size() < named && shape.fit(row).bad() == 0) {
             shorter.merge(row.size(), 1L, Long::sum);
         }
@@ -65,6 +69,9 @@ public final class RowLengths {
      * @param sampled whether only the first and last rows were added
      */
     public Fields fields(int[] columnOfField, Decisions decisions, boolean isLenient, boolean sampled) {
+        if (last.size() >= named) {
+            end.note(last, decisions);
+        }
         boolean isUsual = 2 * trailing > rows;
         boolean isAllowed = isLenient && !areShifted() && (trailing > 0 || (sampled && 2 * emptyEnds <= rows));
         if (isAllowed && !isUsual && trailing > 0 && !sampled) {

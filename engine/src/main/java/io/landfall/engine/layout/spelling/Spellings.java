@@ -68,7 +68,11 @@ public final class Spellings {
             Column column = contract.columns().get(columnOfField[read[i]]);
             ofRead[i] = fields.computeIfAbsent(
                     columnOfField[read[i]],
-                    any -> new ColumnEvidence(column, terms.declared().apply(column), !decisions.neverWaits(), Growth.isAllowedBy(contract)));
+                    any -> new ColumnEvidence(
+                            column,
+                            terms.declared().apply(column),
+                            !decisions.neverWaits(),
+                            Growth.isAllowedBy(contract)));
         }
     }
 
@@ -172,21 +176,23 @@ public final class Spellings {
     }
 
     private List<Trait> affixes(ColumnEvidence evidence) {
-NumberEvidence numbers = evidence.numbers;
-String column = Decisions.shown(evidence.column.source());
-List<Trait> traits = new ArrayList<>();
-if (numbers.has(NumberAffix.FOOTNOTE)) {
-traits.add(Trait.FOOTNOTES);
-decisions.note(Message.of("printed.footnotes").with("column", column));
-}
-if (numbers.has(NumberAffix.CREDIT) ? !numbers.hasUnclearSides() && !evidence.cells.has(CellType.NUMBER) : numbers.has(NumberAffix.DEBIT)) {
-traits.add(Trait.SIDES);
-decisions.note(Message.of("printed.sides").with("column", column));
-}
-return traits;
-}
+        NumberEvidence numbers = evidence.numbers;
+        String column = Decisions.shown(evidence.column.source());
+        List<Trait> traits = new ArrayList<>();
+        if (numbers.has(NumberAffix.FOOTNOTE)) {
+            traits.add(Trait.FOOTNOTES);
+            decisions.note(Message.of("printed.footnotes").with("column", column));
+        }
+        if (numbers.has(NumberAffix.CREDIT)
+                ? !numbers.hasUnclearSides() && !evidence.cells.has(CellType.NUMBER)
+                : numbers.has(NumberAffix.DEBIT)) {
+            traits.add(Trait.SIDES);
+            decisions.note(Message.of("printed.sides").with("column", column));
+        }
+        return traits;
+    }
 
-/** Amounts in different currencies must not be added up. */
+    /** Amounts in different currencies must not be added up. */
     private String currency(Column column, List<String> found) throws UnreadableFileException {
         String unit = Vocabulary.currency(column.unit().orElse(""));
         String currency = unit.isEmpty() && !found.isEmpty() ? found.get(0) : unit;
@@ -235,6 +241,10 @@ return traits;
     }
 
     private Optional<Spelling> ofTimes(ColumnEvidence evidence, DayOrder orders) throws UnreadableFileException {
+        Optional<Spelling> minutes = MinutesOrHours.of(evidence, contract, decisions);
+        if (minutes.isPresent()) {
+            return minutes;
+        }
         Column column = evidence.column;
         String format = TimeTypes.format(column.type());
         if (!evidence.hasOthers() && evidence.missing.isEmpty() && decisions.neverWaits()) {

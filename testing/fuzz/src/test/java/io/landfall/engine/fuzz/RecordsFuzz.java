@@ -77,8 +77,20 @@ public final class RecordsFuzz {
     /** The records of all parts of a binary workbook in one, since each part ignores those of the others. */
     static void xlsb(byte[] input) throws IOException {
         String relation = "<Relationship Id='%1$s' Type='/%1$s' Target='all.bin'/>";
-        byte[] relations = Reading.utf8(Stream.of("officeDocument", "worksheet", "sharedStrings", "styles").map(relation::formatted).collect(Collectors.joining("", "<r>", "</r>")));
-        office(FileFormat.XLSX, Reading.zip(Map.of("[Content_Types].xml", new byte[0], "_rels/.rels", relations, "_rels/all.bin.rels", relations, "all.bin", input)));
+        byte[] relations = Reading.utf8(Stream.of("officeDocument", "worksheet", "sharedStrings", "styles")
+                .map(relation::formatted)
+                .collect(Collectors.joining("", "<r>", "</r>")));
+        office(
+                FileFormat.XLSX,
+                Reading.zip(Map.of(
+                        "[Content_Types].xml",
+                        new byte[0],
+                        "_rels/.rels",
+                        relations,
+                        "_rels/all.bin.rels",
+                        relations,
+                        "all.bin",
+                        input)));
     }
 
     /** The content of an OpenDocument spreadsheet. */

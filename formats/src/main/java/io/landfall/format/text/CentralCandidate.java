@@ -1,0 +1,158 @@
+package io.landfall.format.text;
+
+import io.landfall.format.record.BoundedBytes;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A text decoded in a Central European charset. Most of its bytes are letters in windows-1252 too, so the only evidence is words
+ * that one Central European language spells so, and no Western one.
+ *
+ * @param words the distinct ones that are not ASCII
+ * @param misfits words of no language, or with signs or capitals inside
+ */
+record CentralCandidate(String charset, List<String> words, List<String> evidence, int misfits) {
+    /** The first wins a tie. */
+    static final List<String> CHARSETS = List.of("windows-1250", "ISO-8859-2", "IBM852");
+
+    /** Polish, Czech, Slovak, Hungarian, Croatian with Slovene, Romanian. */
+    private static final List<Pattern> CENTRAL = words(
+            "[ćłóśźż]|(?<=.)[ąęń]",
+            "[áčďéíňóřšťúýž]|(?<=.)[ěů]",
+            "[áäčďéíĺľňóôŕšťúýž]",
+            "[áéíóöőúüű]",
+            "[čćđšž]",
+            "[ăâîşţ]");
+
+    /** German with Swedish, Estonian, French with Dutch, Italian, Spanish with Catalan, Portuguese, Danish, Icelandic. */
+    private static final List<Pattern> WESTERN = words(
+            "[äöüßåé]",
+            "[äöü]|(?<=^.)õ",
+            "[àâçéêëîïôû]|(?<=.)è(?![aeioukn])|è(?=ne)|œ(?=[iu])|(?<=o)ù",
+            "[àèéìòù]$",
+            "[áéíóúüçàò]|ñ(?=[aeiouáéíóú])|[ºª]$",
+            "[áàâçéêíóôú]|ã(?=[oe]|s?$)|õ(?=e)",
+            "[åé]|(?<![aeiou])[æø](?![aeou])",
+            "[áéíóúýö]|(?<=.)ð|^þ|(?<![aeiou])æ(?=.)");
+
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^A-Za-z\\x80-\\xFF]+");
+    private static final Pattern SIGNS =
+            Pattern.compile("[\u00A0–—“”„‘’´…•€]|^[§°µ«]|[°»®™]$|(?<=\\b[kcdm]?m)[²³]$|^[£©±×·½¼¾¿¡]$");
+    private static final Pattern CAPITAL_INSIDE =
+            Pattern.compile("\\p{Ll}[\\p{Lu}&&[^A-Z]]|\\p{Lu}[\\p{Lu}&&[^A-Z]]\\p{Ll}");
+    private static final int MAX_WORDS = 1_000;
+    private static final int MAX_WORD_LENGTH = 40;
+    private static final int MIN_WORDS = 2;
+    private static final int MANY_WORDS = 6;
+    private static final int MIN_LETTERS = 4;
+
+    private static List<Pattern> words(String... letters) {
+        return Stream.of(letters)
+                .map(own -> Pattern.compile("(?:[a-z ]|" + own + ")*"))
+                .toList();
+    }
+
+    /** The best readings that differ; none if the text is not in Latin letters, or too many words fit no language. */
+    static List<CentralCandidate> readings(BoundedBytes sample) {
+        List<String> raw = BETWEEN_WORDS
+                .splitAsStream(new String(sample.array(), 0, sample.length(), StandardCharsets.ISO_8859_1))
+                .filter(word -> word.length() <= MAX_WORD_LENGTH && !isAscii(word))
+                .distinct()
+                .limit(MAX_WORDS)
+                .toList();
+        if (raw.stream()
+                        .flatMapToInt(String::chars)
+                        .map(sign -> sign < 0x80 ? 1 : -1)
+                        .sum()
+                <= 0) {
+            return List.of();
+        }
+        List<Boolean> western = decoded(raw, "windows-1252").stream()
+                .map(word -> fits(word, WESTERN))
+                .toList();
+        Map<List<String>, CentralCandidate> distinct = new LinkedHashMap<>();
+        CHARSETS.forEach(
+                charset -> distinct.computeIfAbsent(decoded(raw, charset), words -> of(charset, words, western)));
+        int fewest = distinct.values().stream()
+                .mapToInt(CentralCandidate::misfits)
+                .min()
+                .orElseThrow();
+        return distinct.values().stream()
+                .filter(each -> each.misfits == fewest && 5 * fewest <= each.evidence.size())
+                .filter(each -> !each.evidence.isEmpty() || !each.words.equals(decoded(raw, "windows-1252")))
+                .toList();
+    }
+
+    private static boolean isAscii(String word) {
+        return word.chars().allMatch(sign -> sign < 0x80);
+    }
+
+    private static List<String> decoded(List<String> raw, String charset) {
+        return raw.stream()
+                .map(word -> new String(word.getBytes(StandardCharsets.ISO_8859_1), Charset.forName(charset)))
+                .toList();
+    }
+
+    private static CentralCandidate of(String charset, List<String> words, List<Boolean> western) {
+        Pattern language = Collections.max(
+                CENTRAL,
+                Comparator.comparingLong(one ->
+                        words.stream().filter(word -> fits(word, List.of(one))).count()));
+        List<String> evidence = new ArrayList<>();
+        int misfits = 0;
+        for (int i = 0; i < words.size(); i++) {
+            String word = words.get(i);
+            if (!fits(word, List.of(language))) {
+                misfits += fits(word, WESTERN) ? 0 : 1;
+            } else if (!western.get(i) && word.length() > 1) {
+                evidence.add(word);
+            }
+        }
+        return new CentralCandidate(charset, words, evidence, misfits);
+    }
+
+    private static boolean fits(String word, List<Pattern> languages) {
+        String letters = SIGNS.matcher(word).replaceAll(" ").strip().toLowerCase(Locale.ROOT);
+        return languages.stream().anyMatch(language -> language.matcher(letters).matches())
+                && !CAPITAL_INSIDE.matcher(word).find();
+    }
+
+    /** Whether it reads enough words better than windows-1252 does. */
+    boolean isLikely() {
+        return 10 * evidence.size() >= words.size() && !areSame(evidence, "windows-1252");
+    }
+
+    /** A few letters may fit by chance, and the Western charset of DOS shares half of its letters with IBM852. */
+    boolean isCertain() {
+        long letters = evidence.stream()
+                .flatMapToInt(String::chars)
+                .filter(sign -> sign > 0x7F)
+                .map(Character::toLowerCase)
+                .distinct()
+                .count();
+        boolean hasLetters = charset.equals("IBM852")
+                ? letters >= MIN_LETTERS && misfits == 0
+                : letters >= (misfits == 0 && evidence.size() >= MANY_WORDS ? MIN_LETTERS - 1 : MIN_LETTERS);
+        return hasLetters && evidence.size() >= MIN_WORDS && isLikely();
+    }
+
+    /** Whether another charset gives the same words. */
+    boolean agreesWith(String other) {
+        return areSame(words, other);
+    }
+
+    private boolean areSame(List<String> some, String other) {
+        return some.stream()
+                .allMatch(word ->
+                        word.equals(new String(word.getBytes(Charset.forName(charset)), Charset.forName(other))));
+    }
+}
