@@ -10,6 +10,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.nio.file.Files;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -235,6 +236,15 @@ public final class Hdfs implements ContractFiles {
     public void moveNew(String from, String to) throws IOException {
         files.mkdirs(path(to).getParent());
         renaming.rename(path(from), path(to), Rename.NONE);
+    }
+
+    /** Copies a local file, in place of what bore the name. */
+    public void copy(java.nio.file.Path local, String below) throws IOException {
+        Path temporary = temporary(below);
+        try (FSDataOutputStream out = create(temporary)) {
+            Files.copy(local, out);
+        }
+        publish(temporary, below);
     }
 
     /** Writes a small file in one go, in place of what bore its name. */

@@ -10,7 +10,6 @@ import io.landfall.engine.process.ChildJvm;
 import io.landfall.engine.worker.NoAnswerException;
 import io.landfall.engine.worker.WorkerRequest;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,11 +61,7 @@ public record WorkbookRequest(String dataset, String fileId, Optional<Long> gene
         Path folder = Files.createTempDirectory("landfall-rejects");
         try {
             ExportRejects.Written local = new ExportRejects(hdfs).write(List.of(entry), folder, language);
-            org.apache.hadoop.fs.Path temporary = hdfs.temporary(path);
-            try (OutputStream out = hdfs.create(temporary)) {
-                Files.copy(local.workbook(), out);
-            }
-            hdfs.publish(temporary, path);
+            hdfs.copy(local.workbook(), path);
             return new Written(
                     path,
                     Message.of("command.rejects")

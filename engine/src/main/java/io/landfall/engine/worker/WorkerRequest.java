@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /**
  * Work for the {@link Worker}. A request is a public record; it and its answer travel as JSON. It may be killed at any time, so it
- * changes nothing that counts. A new kind needs no registration.
+ * changes nothing that counts. A new kind needs no registration. The bot must be able to load it without Hadoop.
  *
  * @param <A> the answer
  */

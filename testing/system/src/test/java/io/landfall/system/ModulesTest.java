@@ -4,16 +4,40 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.File;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The borders of ARCHITECTURE.md. No part of the product uses anything of {@code testing/}. */
 class ModulesTest {
+    @Test
+    void requestsForTheWorkerLoadWithoutHadoop() throws Exception {
+        Path engine = Path.of("../../engine/target/classes");
+        List<URL> libraries = new ArrayList<>(List.of(engine.toUri().toURL()));
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            if (!entry.contains("/org/apache/hadoop/")) {
+                libraries.add(Path.of(entry).toUri().toURL());
+            }
+        }
+        try (URLClassLoader bot = new URLClassLoader(libraries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+            assertThat(bot.getResource("org/apache/hadoop/fs/Path.class")).isNull();
+            assertThat(new ClassFileImporter().importPath(engine).get("io.landfall.engine.worker.WorkerRequest").getAllSubclasses())
+                    .isNotEmpty()
+                    .allSatisfy(request -> assertThat(Class.forName(request.getName(), true, bot).getDeclaredMethods()).isNotEmpty());
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "contract, contract",
