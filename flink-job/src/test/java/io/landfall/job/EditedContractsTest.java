@@ -148,6 +148,23 @@ class EditedContractsTest {
     }
 
     @Test
+void draftsAProposalAgainWithItsMarksAndReadsTheNextFileByThem() throws Exception {
+String march = "Van,Trips,Hours\nRed,4,9\nBlue,5,7\nGrey,1,2\n\nPart,Bin,Pieces\nWheels\nrim,a,3\ntyre,b,5\n";
+propose("garage 2026-03.csv", march, "garage");
+ask("edit", "garage", Map.of("changes", json(Edit.of("trips", Attribute.MAXIMUM, "100"))));
+String marks = """
+                [{"set": "marks", "to": [{"mark": "header", "names": ["Part", "Bin", "Pieces"]},
+                                         {"mark": "group", "like": {"traits": ["no-numbers"]}}]}]""";
+
+assertThat(ask("propose", "garage", Map.of("changes", marks))).contains("2 of 2 rows");
+propose("garage 2026-04.csv", march.replace("rim,a,3", "hub,c,4").replace("b,5", "b,6"), "garage");
+assertThat(proposedColumns("garage")).startsWith("part", "bin", "pieces", "category");
+ask("accept", "garage", Map.of());
+assertThat(values("category || part", job.closed("garage", "garage 2026-04.csv", 1))).containsExactly("Wheelshub", "Wheelstyre");
+assertThat(values("category || part", send("garage", "garage 2026-05.csv", "Part,Bin,Pieces\nDoors\nlock,d,2\nLamps\nbulb,e,7\n"))).containsExactly("Doorslock", "Lampsbulb");
+}
+
+@Test
     void namesAnEditedProposalAndRemembersWhichFilesJoinIt() throws Exception {
         propose("Тверь 2026-01.csv", "Книга,Выдач\nСказки,3\nСтихи,400\n", "tver");
         assertThat(ask("edit", "tver", Map.of("changes", json(Edit.of("vydach", Attribute.MAXIMUM, "100")))))

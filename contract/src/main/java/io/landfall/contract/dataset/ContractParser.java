@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.internal.sheet.Mark;
 import com.fasterxml.jackson.core.JsonPointer;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.sender.Senders;
@@ -26,7 +27,7 @@ final class ContractParser {
                     Set.of(ReadingRulesParser.READING, ReadingRulesParser.OPEN, ReadingRulesParser.UNPIVOT),
                     Set.of(SendersParser.SENDERS, OverviewColumns.PROPERTY, SeriesRules.PROPERTY),
                     ArrivalRulesParser.PROPERTIES,
-                    Set.of(ReadingRulesParser.IGNORED_COLUMNS, ReadingRulesParser.INBOX_NAMES, ReadingRules.TITLE_UNIT),
+                    Set.of(ReadingRulesParser.IGNORED_COLUMNS, ReadingRulesParser.INBOX_NAMES, ReadingRules.TITLE_UNIT, Mark.PROPERTY),
                     FileRulesParser.PROPERTIES)
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());

@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.internal.title.TitleCell;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param titleUnit the unit that the lines above the header name ({@code landfall.titleUnit})
  * @param fromGroup the level of groups, from 1, whose names a column holds, by its name ({@code landfall.fromGroup})
  * @param fromTitle where the value of a column stands above the header, by its name ({@code landfall.fromTitle})
+ * @param marks what people said about the layout ({@code landfall.marks})
  */
 public record ReadingRules(
         Mode mode,
@@ -34,7 +36,7 @@ public record ReadingRules(
         List<Replacement> replacements,
         Optional<String> titleUnit,
         Map<String, Integer> fromGroup,
-        Map<String, TitleCell> fromTitle) {
+        Map<String, TitleCell> fromTitle, List<Mark> marks) {
     /** The property of {@link #titleUnit()}. */
     public static final String TITLE_UNIT = "landfall.titleUnit";
 
@@ -65,6 +67,7 @@ public record ReadingRules(
         fromSheet = List.copyOf(fromSheet);
         fromGroup = Map.copyOf(fromGroup);
         fromTitle = Map.copyOf(fromTitle);
+marks = List.copyOf(marks);
         replacements = List.copyOf(replacements);
     }
 
@@ -93,7 +96,7 @@ public record ReadingRules(
                 replacements,
                 Optional.empty(),
                 Map.of(),
-                Map.of());
+                Map.of(), List.of());
     }
 
     /**

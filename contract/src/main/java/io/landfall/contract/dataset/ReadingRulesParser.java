@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.internal.sheet.Mark;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.dataset.ReadingRules.Mode;
@@ -31,6 +32,7 @@ final class ReadingRulesParser {
     private final List<String> ignored;
     private final List<String> inboxNames;
     private final Optional<String> titleUnit;
+private final List<Mark> marks;
     private final Map<String, List<String>> aliases = new HashMap<>();
     private final Map<String, List<String>> nullWords = new HashMap<>();
     private final Map<String, Percent> percents = new HashMap<>();
@@ -51,7 +53,8 @@ final class ReadingRulesParser {
         this.open = texts(properties.value(OPEN));
         this.ignored = texts(properties.value(IGNORED_COLUMNS));
         this.inboxNames = texts(properties.value(INBOX_NAMES));
-        this.titleUnit = document.text(properties.value(ReadingRules.TITLE_UNIT));
+        this.marks = MarksParser.read(document, problems, properties.value(Mark.PROPERTY), mode);
+this.titleUnit = document.text(properties.value(ReadingRules.TITLE_UNIT));
     }
 
     /** Parses the properties of a column. */
@@ -72,7 +75,7 @@ final class ReadingRulesParser {
         if (!document.at(level).isMissingNode()) {
             fromGroup.put(column.name(), document.at(level).asInt());
             if (!(column.type() instanceof ColumnType.Text) || column.position() > 0) {
-                problems.value(level, "is for a column of the type string without a position, in files with a header");
+                problems.value(level, "is for a column of the type string without a position");
             }
         }
         addTitle(column, properties.value(TitleCell.PROPERTY));
@@ -163,7 +166,7 @@ final class ReadingRulesParser {
                 replacements,
                 titleUnit,
                 fromGroup,
-                fromTitle);
+                fromTitle, marks);
     }
 
     private List<String> texts(JsonPointer place) {

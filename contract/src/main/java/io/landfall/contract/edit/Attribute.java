@@ -21,6 +21,8 @@ public enum Attribute {
     FROM_SENDER,
     /** Where the value stands above the header. */
     FROM_TITLE,
+/** The level of the groups whose names it holds. */
+FROM_GROUP,
     /** This and all that follow belong to the dataset. */
     KEY,
     SAME_KEY,
@@ -35,7 +37,9 @@ public enum Attribute {
     EXPECTED,
     IGNORED_COLUMNS,
     INBOX_NAMES,
-    /** How files relate. It removes {@link #SAME_KEY} and {@link #DELIVERY}, and each of them removes it. */
+    /** The whole list; a proposal is drafted again with it. */
+MARKS,
+/** How files relate. It removes {@link #SAME_KEY} and {@link #DELIVERY}, and each of them removes it. */
     SERIES;
 
     /** Its name in commands. */

@@ -1,5 +1,7 @@
 package io.landfall.contract.edit;
 
+import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.dataset.ReadingRules;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.landfall.contract.dataset.Column;
@@ -62,7 +64,9 @@ public final class Attributes {
             case ALIASES -> editor.property(owner, ContractEditor.ALIASES);
             case FROM_SENDER -> editor.property(owner, ColumnEdits.FROM_SENDER).asBoolean();
             case FROM_TITLE -> editor.property(owner, TitleCell.PROPERTY);
-            case REPLACEMENTS -> editor.property(owner, ColumnEdits.REPLACE);
+            case FROM_GROUP -> editor.property(owner, ReadingRules.FROM_GROUP);
+case MARKS -> editor.property(owner, Mark.PROPERTY);
+case REPLACEMENTS -> editor.property(owner, ColumnEdits.REPLACE);
             case KEY ->
                 editor.columns()
                         .valueStream()

@@ -1,5 +1,6 @@
 package io.landfall.contract.edit;
 
+import io.landfall.contract.internal.sheet.Mark;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -19,7 +20,8 @@ final class DatasetEdits {
     static final String PUBLISH = "landfall.publish";
     static final String REPORT = "landfall.report";
     static final String OVERVIEW = "landfall.overview";
-    private static final String SLA = "slaProperties";
+    private static final String CSV = "landfall.csv";
+private static final String SLA = "slaProperties";
     private static final String TIMES = "date|timestamp";
 
     private final ContractEditor editor;
@@ -72,7 +74,15 @@ final class DatasetEdits {
         editor.setProperty(root, OVERVIEW, overview);
     }
 
-    void reportLanguage(String language) {
+    /** A contract without a header can't have columns that are found by a marked one. */
+void marks(Edit edit) {
+editor.setProperty(root, Mark.PROPERTY, edit.to());
+if (edit.to().findValuesAsText("mark").contains(Mark.Kind.HEADER.word()) && editor.property(root, CSV) instanceof ObjectNode csv && !csv.path("header").asBoolean(true)) {
+editor.setProperty(root, CSV, csv.without("header"));
+}
+}
+
+void reportLanguage(String language) {
         if (editor.property(root, REPORT) instanceof ObjectNode report) {
             ContractEditor.set(report, "language", language);
         } else if (!language.isEmpty()) {

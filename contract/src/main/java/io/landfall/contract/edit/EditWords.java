@@ -1,5 +1,7 @@
 package io.landfall.contract.edit;
 
+import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.sheet.MarkWords;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.internal.series.SeriesWords;
 import io.landfall.contract.internal.title.TitleCell;
@@ -51,7 +53,9 @@ public final class EditWords {
             case ALIASES -> Message.of("edit.label.aliases");
             case FROM_SENDER -> Message.of("edit.label.from-sender");
             case FROM_TITLE -> Message.of("title.label");
-            case REPLACEMENTS -> Message.of("edit.label.replacements");
+            case FROM_GROUP -> Message.of("mark.group-label");
+case MARKS -> Message.of("mark.label");
+case REPLACEMENTS -> Message.of("edit.label.replacements");
             case KEY -> Message.of("edit.label.key");
             case SAME_KEY -> Message.of("edit.label.same-key");
             case SERIES -> Message.of("series.label");
@@ -81,7 +85,9 @@ public final class EditWords {
             case REPLACEMENTS ->
                 Phrases.first(value.valueStream().map(EditWords::replacement).toList(), MAX_NAMED);
             case FROM_TITLE -> Message.text(TitleCell.of(value).shown());
-            case REQUIRED, FROM_SENDER -> Message.of("edit.yes");
+            case FROM_GROUP -> Message.text(edit.text());
+case MARKS -> Phrases.first(Mark.listOf(value).stream().map(MarkWords::of).toList(), MAX_NAMED);
+case REQUIRED, FROM_SENDER -> Message.of("edit.yes");
             case TYPE, SAME_KEY, UNUSUAL, REPORT_LANGUAGE -> choice(edit.text());
             case KEY, DELIVERY, MONTH, SUMS, CATEGORY ->
                 Phrases.first(

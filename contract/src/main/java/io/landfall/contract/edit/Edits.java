@@ -1,5 +1,6 @@
 package io.landfall.contract.edit;
 
+import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.dataset.ContractProblem;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.message.Message;
@@ -43,7 +44,9 @@ public final class Edits {
                 case FROM_SENDER ->
                     editor.setProperty(editor.column(edit.column()), ColumnEdits.FROM_SENDER, edit.isOn() ? true : "");
                 case FROM_TITLE -> columns.fromTitle(edit);
-                case REPLACEMENTS -> editor.setProperty(editor.column(edit.column()), ColumnEdits.REPLACE, edit.to());
+                case FROM_GROUP -> editor.setProperty(editor.column(edit.column()), ReadingRules.FROM_GROUP, edit.to());
+case MARKS -> dataset.marks(edit);
+case REPLACEMENTS -> editor.setProperty(editor.column(edit.column()), ColumnEdits.REPLACE, edit.to());
                 case KEY -> columns.key(edit.texts());
                 case SAME_KEY -> dataset.publish("sameKey", edit.text());
                 case DELIVERY -> editor.setProperty(editor.root(), DatasetEdits.DELIVERY, edit.texts());

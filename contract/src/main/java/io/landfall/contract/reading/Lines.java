@@ -1,5 +1,6 @@
 package io.landfall.contract.reading;
 
+import java.util.Map;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -11,8 +12,9 @@ import java.util.List;
  * @param header line in which the header starts, from 1; 0 if there is none
  * @param body first line below the header
  * @param skipped the records of the body that are no rows, by their first lines, such as {@code 7,20-22}
- * @param groups of a sheet: for each level from the top, the line that names each group and its last line, such as {@code 4-9,10-12}
+ * @param groups for each level from the top, the line that names each group and its last line, such as {@code 4-9,10-12}
  * @param continued those of the skipped records whose texts are added to the row above, in the same notation
+ * @param headings of a text: the name of each group, by its line
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Lines(
@@ -22,7 +24,7 @@ public record Lines(
         @JsonSetter(nulls = Nulls.AS_EMPTY) String skipped,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<LeftOut> leftOut,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> groups,
-@JsonSetter(nulls = Nulls.AS_EMPTY) String continued) {
+@JsonSetter(nulls = Nulls.AS_EMPTY) String continued, @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> headings) {
     /** For formats in which every record is a row. */
     public static final Lines NONE = new Lines(0, 0, 1, "", List.of());
 
@@ -30,10 +32,16 @@ public record Lines(
     public Lines {
         leftOut = List.copyOf(leftOut);
         groups = List.copyOf(groups);
+headings = Map.copyOf(headings);
     }
 
     /** Without groups. */
     public Lines(long header, int headerRows, long body, String skipped, List<LeftOut> leftOut) {
-        this(header, headerRows, body, skipped, leftOut, List.of(), "");
-    }
+        this(header, headerRows, body, skipped, leftOut, List.of(), "", Map.of());
+}
+
+/** The groups of a level from 1; empty if it has none. */
+public String groupsAt(int level) {
+return level <= groups.size() ? groups.get(level - 1) : "";
+}
 }

@@ -78,7 +78,7 @@ public final class TemplateLayout {
                         reading.replacements(),
                         reading.titleUnit(),
                         reading.fromGroup(),
-                        reading.fromTitle()),
+                        reading.fromTitle(), List.of()),
                 contract.senders(),
                 contract.overview());
     }

@@ -1,5 +1,7 @@
 package io.landfall.engine.draft;
 
+import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules;
@@ -58,7 +60,7 @@ public record ContractDraft(
             throws IOException {
         List<FileSample> samples = new ArrayList<>();
         for (SourceFile file : files) {
-            samples.add(FileSample.read(file, charset, SampleSize.ALL));
+            samples.add(FileSample.read(file, charset, SampleSize.ALL, List.of()));
         }
         String name = dataset.isEmpty()
                 ? CleanNames.dataset(FileKind.stem(files.get(0).name()))
@@ -66,7 +68,13 @@ public record ContractDraft(
         return tried(TableDraft.of(samples, name, "", questions).yaml(), files);
     }
 
-    /** This draft as release 1.1 can read it. */
+    /** The draft of one file with marks, without trials. Its questions stay open. */
+public static ContractDraft marked(SourceFile file, List<Mark> marks) throws IOException {
+return TableDraft.of(List.of(FileSample.read(file, CsvDialect.FIND_CHARSET, SampleSize.ALL, marks)), "draft", "", new ChosenAnswers(List.of(), Map.of()))
+.edited(editor -> editor.setProperty(editor.root(), Mark.PROPERTY, marks));
+}
+
+/** This draft as release 1.1 can read it. */
     public ContractDraft withoutSeries() {
         return edited(editor -> {
             Edits.apply(List.of(Edit.of("", Attribute.SERIES, Map.of())), editor);
@@ -105,14 +113,23 @@ public record ContractDraft(
         return new ContractDraft(yaml, contract, trials, List.copyOf(waiting.values()), List.of());
     }
 
-    private static ContractTrial trial(DatasetContract contract, SourceFile file, Decisions.Asker assume)
-            throws IOException {
-        Map<String, String> answers = new HashMap<>();
+    private static ContractTrial trial(DatasetContract contract, SourceFile file, Decisions.Asker assume) throws IOException {
+return assuming(contract, file, Map.of(), assume, found -> ContractTrial.of(contract, file, found, 0));
+}
+
+/** What is done with an inspected file. It may raise further questions. */
+public interface Use<T> {
+T of(Inspection inspection) throws IOException;
+}
+
+/** Inspects a file and uses it, with an assumed answer to each question that has none. */
+public static <T> T assuming(DatasetContract contract, SourceFile file, Map<String, String> given, Decisions.Asker assume, Use<T> use) throws IOException {
+Map<String, String> answers = new HashMap<>(given);
         while (true) {
             try {
                 Inspection found =
                         new InspectContent(contract, Long.MAX_VALUE, answers).inspect(file.original(), assume);
-                return ContractTrial.of(contract, file, FileDates.pinned(contract, file.name(), found, answers), 0);
+                return use.of(FileDates.pinned(contract, file.name(), found, answers));
             } catch (UnreadableFileException e) {
                 // Questions about the date, and those of a large file, come after the search for a layout.
                 Question question = e.question().orElseThrow(() -> e);

@@ -1,5 +1,7 @@
 package io.landfall.engine.draft;
 
+import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.engine.layout.mark.MarkedSheets;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.message.Message;
@@ -40,6 +42,7 @@ final class FileSample {
     private final String charset;
     private final SampleSize size;
     private final boolean unpivots;
+private final List<Mark> marks;
     private final List<Table> tables = new ArrayList<>();
     private final List<Row> firstRows = new ArrayList<>();
     private final List<Question> assumed = new ArrayList<>();
@@ -54,21 +57,21 @@ final class FileSample {
     private FileSample(
             SourceFile file,
             String charset,
-            SampleSize size,
-            Decisions.Asker asker,
+            SampleSize size, List<Mark> marks, Decisions.Asker asker,
             boolean unpivots,
             Optional<FoundTable> like)
             throws IOException {
         this.file = file;
         this.charset = charset;
         this.size = size;
+this.marks = marks;
         this.unpivots = unpivots;
         Decisions decisions = new Decisions(Map.of(), question -> {
             assumed.add(question);
             return asker.ask(question);
-        });
+        }).marked(marks);
         try (Container container = Container.open(file.original(), ContentLimits.DEFAULT)) {
-            int entry = largestTable(container);
+            int entry = largestTable(container, marks);
             FileFormat format = Formats.recognise(container, entry);
             Optional<FoundTable.Opened> known =
                     like.isPresent() && format == FileFormat.CSV && container.kind() == Container.Kind.PLAIN
@@ -77,7 +80,7 @@ final class FileSample {
             if (known.isPresent()) {
                 add(known.get());
             } else if (format.hasSheets()) {
-                List<Sheet> sheets = GuessedSheets.of(Formats.book(format, container, entry));
+                List<Sheet> sheets = GuessedSheets.of(Formats.book(format, container, entry), decisions);
                 for (Sheet sheet : sheets) {
                     add(FoundTable.of(format, sheet, size.amongSheets(sheets.size()), decisions));
                 }
@@ -96,8 +99,8 @@ final class FileSample {
     }
 
     /** Reads a file with the likeliest answer to each question. */
-    static FileSample read(SourceFile file, String charset, SampleSize size) throws IOException {
-        return new FileSample(file, charset, size, DraftAsker::likeliest, false, Optional.empty());
+    static FileSample read(SourceFile file, String charset, SampleSize size, List<Mark> marks) throws IOException {
+        return new FileSample(file, charset, size, marks, DraftAsker::likeliest, false, Optional.empty());
     }
 
     /** Reads a file whose first line is that of this one. */
@@ -105,10 +108,10 @@ final class FileSample {
         return new FileSample(
                 other,
                 charset,
-                size,
+                size, marks,
                 DraftAsker::likeliest,
                 false,
-                Optional.of(found()).filter(table -> assumed.isEmpty() && table.hasPlainHeader()));
+                Optional.of(found()).filter(table -> assumed.isEmpty() && marks.isEmpty() && table.hasPlainHeader()));
     }
 
     /** Asks the questions of this file, and reads it again if an answer is not the assumed one. */
@@ -117,7 +120,7 @@ final class FileSample {
         for (int i = 0; isSame && i < assumed.size(); i++) {
             isSame = asker.ask(assumed.get(i)).equals(DraftAsker.likeliest(assumed.get(i)));
         }
-        return isSame ? this : new FileSample(file, charset, size, asker, intoRows, Optional.empty());
+        return isSame ? this : new FileSample(file, charset, size, marks, asker, intoRows, Optional.empty());
     }
 
     /** The same tables with more rows, if the file has more and reads in the same way. */
@@ -127,7 +130,7 @@ final class FileSample {
         }
         List<Table> more;
         try {
-            more = read(file, charset, SampleSize.COMPARED).tables;
+            more = read(file, charset, SampleSize.COMPARED, marks).tables;
         } catch (UnreadableFileException e) {
             return tables; // landing reports what is wrong with the rest
         }
@@ -143,8 +146,8 @@ final class FileSample {
     }
 
     /** Of a zip, the likely table with the most bytes at its start. */
-    private static int largestTable(Container container) throws IOException {
-        List<Container.Entry> entries = ZipContent.likelyTables(container.entries());
+    private static int largestTable(Container container, List<Mark> marks) throws IOException {
+        List<Container.Entry> entries = MarkedSheets.entries(ZipContent.likelyTables(container.entries()), marks);
         if (entries.isEmpty()) {
             throw new UnreadableFileException("no-entries", Message.of("zip.empty"));
         }

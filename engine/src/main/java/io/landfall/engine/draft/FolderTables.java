@@ -1,5 +1,6 @@
 package io.landfall.engine.draft;
 
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.InboxNames;
@@ -133,6 +134,11 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
 
     /** Reads files whose names are their paths below the folder. One that can't be read stops nothing. */
     public static FolderTables read(List<SourceFile> all) throws InterruptedIOException {
+return read(all, List.of());
+}
+
+/** The same with marks for all files. A draft does not declare them. */
+public static FolderTables read(List<SourceFile> all, List<Mark> marks) throws InterruptedIOException {
         List<SourceFile> files = new ArrayList<>();
         List<String> others = new ArrayList<>();
         for (SourceFile file :
@@ -145,11 +151,10 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
             }
         }
         List<Unfit> unfit = new ArrayList<>();
-        List<FileSample> samples = samples(files, unfit);
+        List<FileSample> samples = samples(files, marks, unfit);
         if (files.isEmpty()) {
             samples(
-                    all.stream().filter(file -> others.contains(file.name())).toList(),
-                    unfit); // says why they are none
+                    all.stream().filter(file -> others.contains(file.name())).toList(), marks, unfit); // says why they are none
         }
         if (samples.stream().anyMatch(file -> !isProse(file))) {
             samples.stream().filter(FolderTables::isProse).forEach(file -> others.add(file.name()));
@@ -164,12 +169,12 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
                 && file.found().names().size() == 1;
     }
 
-    private static List<FileSample> samples(List<SourceFile> files, List<Unfit> unfit) throws InterruptedIOException {
+    private static List<FileSample> samples(List<SourceFile> files, List<Mark> marks, List<Unfit> unfit) throws InterruptedIOException {
         SampleSize size = SampleSize.amongFiles(files.size());
         ExecutorService threads = Executors.newFixedThreadPool(
                 Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()));
         try {
-            List<Future<FileSample>> reading = start(files, size, threads);
+            List<Future<FileSample>> reading = start(files, size, marks, threads);
             List<FileSample> samples = new ArrayList<>();
             for (int i = 0; i < files.size(); i++) {
                 try {
@@ -188,32 +193,32 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
     }
 
     /** The search for a header takes most of the time, so only the first of the files with one first line gets it. */
-    private static List<Future<FileSample>> start(List<SourceFile> files, SampleSize size, ExecutorService threads) {
+    private static List<Future<FileSample>> start(List<SourceFile> files, SampleSize size, List<Mark> marks, ExecutorService threads) {
         List<String> lines = files.stream().map(FolderTables::firstLine).toList();
         Map<String, Integer> firsts = new HashMap<>();
         Map<Integer, Future<FileSample>> reading = new TreeMap<>();
         for (int i = 0; i < files.size(); i++) {
             SourceFile file = files.get(i);
             if (lines.get(i).isEmpty() || firsts.putIfAbsent(lines.get(i), i) == null) {
-                reading.put(i, threads.submit(() -> FileSample.read(file, CsvDialect.FIND_CHARSET, size)));
+                reading.put(i, threads.submit(() -> FileSample.read(file, CsvDialect.FIND_CHARSET, size, marks)));
             }
         }
         for (int i = 0; i < files.size(); i++) {
             if (!reading.containsKey(i)) {
                 SourceFile file = files.get(i);
                 Future<FileSample> first = Objects.requireNonNull(reading.get(firsts.get(lines.get(i))));
-                reading.put(i, threads.submit(() -> after(first, file, size)));
+                reading.put(i, threads.submit(() -> after(first, file, size, marks)));
             }
         }
         return List.copyOf(reading.values());
     }
 
-    private static FileSample after(Future<FileSample> first, SourceFile file, SampleSize size)
+    private static FileSample after(Future<FileSample> first, SourceFile file, SampleSize size, List<Mark> marks)
             throws IOException, InterruptedException {
         try {
             return first.get().alike(file);
         } catch (ExecutionException e) { // that file is listed with its reason
-            return FileSample.read(file, CsvDialect.FIND_CHARSET, size);
+            return FileSample.read(file, CsvDialect.FIND_CHARSET, size, marks);
         }
     }
 

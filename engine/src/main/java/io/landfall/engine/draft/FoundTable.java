@@ -96,10 +96,10 @@ record FoundTable(
                 head.parameters());
         Excerpt read = size.isAll() ? NO_END : Excerpt.of(head.body(), size.bytes(), true);
         Grid body = size.isAll() ? head.body() : read.grid();
-        Lines lines = TableFinder.lines(body, head.frame());
+        Lines lines = TableFinder.lines(body, head.frame(), decisions.marks());
         Grid rows = TableFinder.without(body, lines);
         for (SheetHead block : blocks.subList(1, read.isWhole() ? blocks.size() : 1)) {
-            rows = rows.followedBy(TableFinder.rows(block.body(), block.frame()));
+            rows = rows.followedBy(TableFinder.rows(block.body(), block.frame(), decisions.marks()));
         }
         return new Opened(table, rows, read, lines.groups().size());
     }
@@ -117,7 +117,7 @@ record FoundTable(
         Excerpt read = ends.records(text, frame.bodyLine(), names.size());
         return Optional.of(new Opened(
                 framed(format, dialect.in(charset), frame, List.of(), "", Map.of()),
-                read.isWhole() ? TableFinder.rows(read.grid(), frame) : read.grid(), // totals stand at the end
+                read.isWhole() ? TableFinder.rows(read.grid(), frame, List.of()) : read.grid(), // totals stand at the end
                 read));
     }
 
@@ -159,12 +159,11 @@ record FoundTable(
                 List.of(),
                 "",
                 TitleParameters.of(frame.titles()));
-        if (ends.isEmpty()) {
-            return new Opened(table, TableFinder.rows(head.text().grid(frame.bodyLine()), frame), NO_END);
-        }
-        Excerpt read =
+        Excerpt read = ends.isEmpty() ? NO_END :
                 ends.get().records(head.text(), frame.bodyLine(), frame.names().size());
-        return new Opened(table, TableFinder.rows(read.grid(), frame), read);
+        Grid body = head.columns().of(ends.isEmpty() ? head.text().grid(frame.bodyLine()) : read.grid());
+Lines lines = TableFinder.lines(body, frame, decisions.marks());
+return new Opened(table, TableFinder.without(body, lines), read, lines.groups().size());
     }
 
     private static FoundTable framed(

@@ -1,5 +1,6 @@
 package io.landfall.engine.inspection;
 
+import io.landfall.engine.layout.mark.MarkedSheets;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.ReadingRules.Mode;
@@ -58,7 +59,7 @@ final class LayoutSearch {
     }
 
     private static Terms terms(DatasetContract contract, Decisions decisions) {
-        return new Terms(contract, decisions, column -> WrittenColumn.declared(contract, column));
+        return new Terms(contract, decisions.marked(contract.reading().marks()), column -> WrittenColumn.declared(contract, column));
     }
 
     /** False if the file was only tried as text because it is of no other format. */
@@ -74,7 +75,7 @@ final class LayoutSearch {
         }
         List<Container.Entry> unread = new ArrayList<>(data);
         Optional<UnreadableFileException> refusal = Optional.empty();
-        for (Container.Entry entry : decisions.neverWaits() ? data : ZipContent.likelyTables(data)) {
+        for (Container.Entry entry : MarkedSheets.entries(decisions.neverWaits() ? data : ZipContent.likelyTables(data), decisions.marks())) {
             try {
                 add(entry, finder);
                 unread.remove(entry);

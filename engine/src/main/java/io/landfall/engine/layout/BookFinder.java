@@ -121,8 +121,7 @@ private final Map<Sheet, List<Table>> further = new HashMap<>();
     }
 
     private Table table(int entry, Sheet sheet, boolean isHeadless) throws IOException {
-        SheetHead whole = head(SheetHead.of(sheet, contract), isHeadless)
-                .settled(contract.columns().stream().map(Column::position).collect(Collectors.toSet()));
+        SheetHead whole = settledHead(sheet, isHeadless);
         int[] known = new ColumnNames(whole.local(contract))
                 .matchWithPositions(whole.frame().names(), false);
         CrossTable.match(contract, whole.frame(), known);
@@ -155,7 +154,14 @@ private Table table(int entry, Sheet sheet, SheetHead head) throws IOException {
         return table;
     }
 
-    private void noteMergedAmounts(Sheet sheet, Table table) {
+    /** Where the table of a sheet is, with all that stands beside it. */
+public SheetHead settledHead(Sheet sheet, boolean isHeadless) throws IOException {
+SheetHead whole = SheetHead.of(sheet, contract);
+Optional<Frame> marked = whole.marked(decisions).flatMap(new DeclaredHead(contract, decisions)::fitted);
+return (marked.isPresent() ? whole.with(marked.get()) : head(whole, isHeadless)).settled(contract.columns().stream().map(Column::position).collect(Collectors.toSet()), decisions);
+}
+
+private void noteMergedAmounts(Sheet sheet, Table table) {
         int[] columnOfField = table.fields().columnOfField();
         sheet.merges().stream()
                 .filter(merge -> merge.top() >= table.lines().body()

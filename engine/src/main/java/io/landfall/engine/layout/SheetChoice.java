@@ -1,5 +1,7 @@
 package io.landfall.engine.layout;
 
+import io.landfall.engine.layout.header.DeclaredHead;
+import io.landfall.engine.layout.mark.MarkedSheets;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
@@ -69,8 +71,12 @@ final class SheetChoice {
         Set<Sheet> others = book.sheets().stream()
                 .filter(sheet -> !sheet.isEmpty() && !sheet.name().equals(TemplateLayout.LISTS))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        List<Sheet> chosen;
-        if (contract.format().hasSheets()
+        MarkedSheets<Sheet> marked = MarkedSheets.of(book, decisions);
+List<Sheet> chosen;
+if (!marked.isEmpty()) {
+chosen = marked.allowed(contract.place().isPresent() || contract.reading().mode() == Mode.COMPATIBLE ? declared(book) : all(marked.allowed(visible(book)), others));
+chosen.forEach(others::remove);
+} else if (contract.format().hasSheets()
                 && contract.place().isPresent()
                 && !first.name().isEmpty()) {
             chosen = List.of(book.sheet(contract.place().get()));
@@ -91,7 +97,13 @@ final class SheetChoice {
         return chosen;
     }
 
-    /** A cover may happen to name a column. */
+    /** The only sheet that a contract with a place, or one of release 1.0, reads; none if it is missing. */
+private List<Sheet> declared(Book book) {
+String place = contract.place().orElse("1");
+return book.sheets().stream().filter(sheet -> sheet.name().equals(place) || String.valueOf(book.sheets().indexOf(sheet) + 1).equals(place)).limit(1).toList();
+}
+
+/** A cover may happen to name a column. */
     private boolean hasTable(Sheet first, Book book) throws IOException {
         int count = match(first).count();
         for (Sheet other : book.sheets()) {
@@ -235,7 +247,7 @@ final class SheetChoice {
             return new Match(sheet, head.frame().names(), fits ? names.inFile().size() : 0);
         }
         List<String> header =
-                names.findHeader(head.frame().rows()).map(Frame::names).orElse(List.of());
+                head.marked(decisions).flatMap(new DeclaredHead(contract, decisions)::fitted).or(() -> names.findHeader(head.frame().rows())).map(Frame::names).orElse(List.of());
         boolean lacksPeriods = contract.reading().unpivot().isPresent()
                 && CrossTable.periods(header).isEmpty();
         return new Match(

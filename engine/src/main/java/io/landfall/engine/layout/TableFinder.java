@@ -1,5 +1,7 @@
 package io.landfall.engine.layout;
 
+import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.message.Message;
@@ -88,17 +90,17 @@ public final class TableFinder {
     }
 
     /** The rows of data below a frame that was found without a contract. */
-    public static Grid rows(Grid body, Frame frame) throws IOException {
-        return without(body, lines(body, frame));
+    public static Grid rows(Grid body, Frame frame, List<Mark> marks) throws IOException {
+        return without(body, lines(body, frame, marks));
     }
 
     /** What the lines below such a frame are. */
-    public static Lines lines(Grid body, Frame frame) throws IOException {
+    public static Lines lines(Grid body, Frame frame, List<Mark> marks) throws IOException {
         return SecondLook.sort(
                         body,
                         frame,
                         frame.shape(),
-                        new Doubts(new Decisions(Map.of(), Decisions.Asker.ASSUME), true),
+                        new Doubts(new Decisions(Map.of(), Decisions.Asker.ASSUME).marked(marks), true),
                         false)
                 .account()
                 .lines(frame);
@@ -114,7 +116,7 @@ public final class TableFinder {
     public Matched match(TextSource.Bytes bytes) throws IOException {
         TextHead head = DeclaredHead.find(bytes, contract, decisions);
         Columns columns = match(head.frame(), List.of());
-        return new Matched(new TextHead(head.text(), columns.frame(), head.firstLine(), head.asDeclared()), columns);
+        return new Matched(new TextHead(head.text(), columns.frame(), head.firstLine(), head.asDeclared(), head.columns()), columns);
     }
 
     private Columns match(Frame found, List<Integer> onSheet) throws IOException {
@@ -123,7 +125,7 @@ public final class TableFinder {
                 names.matchWithPositions(frame.names(), decisions.neverWaits() || isInPlace(frame.names()));
         CrossTable.match(contract, frame, columnOfField);
         if (!frame.header().isEmpty()
-                && frame.units().isEmpty()
+                && frame.units().isEmpty() && !MarkedRows.areAmong(decisions.marks())
                 && !frame.below().isEmpty()) {
             RowShape shape = frame.shape().declared(columnOfField, contract.columns());
             boolean isDeclared = contract.csv().header().unitsLine()
@@ -156,8 +158,7 @@ public final class TableFinder {
         TextHead head = matched.head;
         return ofGrid(
                 new Source(entry, head.text().syntax(), head.firstLine(), head.asDeclared()),
-                matched.columns,
-                body,
+                matched.columns, head.columns().of(body),
                 blank,
                 sampled);
     }

@@ -15,8 +15,10 @@ import java.util.Optional;
 final class NameColumns implements BatchReader {
     private final BatchReader reader;
     private final Map<Integer, byte[]> values;
+private final List<GroupNames> groups;
 
-    private NameColumns(BatchReader reader, Map<Integer, byte[]> values) {
+    private NameColumns(BatchReader reader, Map<Integer, byte[]> values, List<GroupNames> groups) {
+this.groups = groups;
         this.reader = reader;
         this.values = values;
     }
@@ -36,7 +38,7 @@ final class NameColumns implements BatchReader {
                 values.put(i, value.get().getBytes(StandardCharsets.UTF_8));
             }
         }
-        return values.isEmpty() ? reader : new NameColumns(reader, values);
+        return values.isEmpty() ? reader : new NameColumns(reader, values, GroupNames.of(context));
     }
 
     private static String nameFor(Column column, RangeContext context) {
@@ -65,6 +67,7 @@ final class NameColumns implements BatchReader {
     public SliceBatch next() throws IOException {
         SliceBatch batch = reader.next();
         batch.fill(values);
+groups.forEach(names -> names.fill(batch));
         return batch;
     }
 

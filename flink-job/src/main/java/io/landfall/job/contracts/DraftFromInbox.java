@@ -1,5 +1,8 @@
 package io.landfall.job.contracts;
 
+import java.util.ArrayList;
+import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.engine.draft.MarkedDraft;
 import io.landfall.contract.dataset.ArrivalRules.Folder;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.edit.ContractEditor;
@@ -67,7 +70,12 @@ public final class DraftFromInbox {
                     .count();
         }
 
-        /** The paths below the folder of the files of all other kinds and datasets. */
+        /** The kind with most of a proposal's files. */
+Optional<Kind> kindOf(ProposedContract proposed) {
+return tables.kinds().stream().filter(each -> shared(each, proposed) > 0).max(Comparator.comparingLong(each -> shared(each, proposed)));
+}
+
+/** The paths below the folder of the files of all other kinds and datasets. */
         List<String> foreign(Kind kind) {
             return Stream.concat(
                             files.claimed().stream(),
@@ -92,11 +100,22 @@ public final class DraftFromInbox {
         return kind.files().stream().map(SourceFile::name).toList();
     }
 
-    /** Reads the files that wait with the one at a path below the inbox. */
-    Read read(String path, Instant arrivedAt) throws IOException {
+    /** Reads the files that wait with the one at a path below the inbox. Those of a proposal with marks are read with them. */
+Read read(String path, List<ProposedContract> proposals, Instant arrivedAt) throws IOException {
         WaitingFiles files =
                 WaitingFiles.around(inbox, path, contracts.latest().byDataset().values());
-        return new Read(files, FolderTables.read(files.sources(arrivedAt)));
+        List<SourceFile> rest = new ArrayList<>(files.sources(arrivedAt));
+List<Kind> kinds = new ArrayList<>();
+for (ProposedContract proposed : proposals) {
+List<Mark> marks = MarkedDraft.marks(proposed.edits().stream().flatMap(List::stream).toList());
+if (!marks.isEmpty() && rest.stream().map(file -> files.file(file).path()).anyMatch(Set.copyOf(proposed.paths())::contains)) {
+new Read(files, FolderTables.read(rest, marks)).kindOf(proposed).ifPresent(kinds::add);
+kinds.forEach(kind -> rest.removeAll(Set.copyOf(kind.files())));
+}
+}
+FolderTables plain = FolderTables.read(rest);
+kinds.addAll(plain.kinds());
+return new Read(files, new FolderTables(kinds, plain.unfit().stream().filter(file -> kinds.isEmpty() || !plain.others().contains(file.name())).toList(), plain.others()));
     }
 
     /**
@@ -128,7 +147,7 @@ public final class DraftFromInbox {
             if (staysInFolder) {
                 declareFolder(editor, read, kind, plain);
             }
-            before.ifPresent(earlier -> earlier.edits().forEach(edits -> Edits.apply(edits, editor)));
+            before.ifPresent(earlier -> MarkedDraft.apply(earlier.edits(), editor));
         });
         SourceFile tried = kind.lead().original().length() <= MAX_TRIED_BYTES ? kind.lead() : kind.smallest();
         List<String> moving = read.paths(kind).stream()
@@ -203,10 +222,8 @@ public final class DraftFromInbox {
      */
     public ProposedContract again(
             ProposedContract before, List<Integer> answers, Map<String, String> names, Instant now) throws IOException {
-        Read read = read(before.source(), now);
-        Kind kind = read.tables().kinds().stream()
-                .filter(each -> read.shared(each, before) > 0)
-                .max(Comparator.comparingLong(each -> read.shared(each, before)))
+        Read read = read(before.source(), List.of(before), now);
+        Kind kind = read.kindOf(before)
                 .orElseThrow(() -> new UnreadableFileException("vanished", Message.of("draft.files-gone")));
         return draft(read, kind, before.dataset(), Optional.of(before), answers, names);
     }

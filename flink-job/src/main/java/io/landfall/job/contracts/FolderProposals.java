@@ -86,7 +86,7 @@ final class FolderProposals {
     Drafted draft(String path, boolean isWanted, Instant now) throws IOException {
         // In this order, the files of a proposal that is accepted meanwhile get no second one.
         List<ProposedContract> stored = stored();
-        Read read = drafts.read(path, now);
+        Read read = drafts.read(path, stored, now);
         Map<Kind, ProposedContract> earlier = earlier(read, stored);
         Map<String, Wait> waits = new HashMap<>();
         Optional<Wait> main = Optional.empty();

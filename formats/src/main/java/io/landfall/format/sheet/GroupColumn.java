@@ -32,10 +32,10 @@ final class GroupColumn {
 
     /** Those of a contract for whose levels a table has groups. */
     static List<GroupColumn> of(DatasetContract contract, Table table) {
-        List<String> levels = table.lines().groups();
+        
         return contract.reading().fromGroup().entrySet().stream()
-                .filter(each -> each.getValue() <= levels.size())
-                .map(each -> new GroupColumn(contract.indexOf(each.getKey()), levels.get(each.getValue() - 1)))
+                .filter(each -> !table.lines().groupsAt(each.getValue()).isEmpty())
+                .map(each -> new GroupColumn(contract.indexOf(each.getKey()), table.lines().groupsAt(each.getValue())))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.preset;
 
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules;
@@ -43,6 +44,9 @@ public final class NewProperties {
         if (!contract.reading().fromTitle().isEmpty()) {
             found.add(TitleCell.PROPERTY);
         }
-        return found;
+        if (!contract.reading().marks().isEmpty()) {
+found.add(Mark.PROPERTY);
+}
+return found;
     }
 }

@@ -1,5 +1,7 @@
 package io.landfall.engine.layout.decision;
 
+import io.landfall.contract.internal.sheet.Mark;
+import java.util.function.Predicate;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -25,7 +27,10 @@ import java.util.TreeMap;
 
 /** Decides what a file leaves open, and collects what people should know about the file. */
 public final class Decisions {
-    private static final int MAX_SHOWN = 60;
+    /** The answer that doubtful lines or sheets are read. */
+public static final String KEEP = "keep";
+
+private static final int MAX_SHOWN = 60;
     private static final int MAX_LISTED = 20;
 
     private final Map<String, String> answers;
@@ -38,7 +43,9 @@ public final class Decisions {
     private final Set<Growth> growth = new LinkedHashSet<>();
     private final Surroundings surroundings;
     private Watcher watcher = (header, rows, columnOfField) -> {};
-    private String sheet = "";
+    private final List<Predicate<Question>> kept = new ArrayList<>();
+private List<Mark> marks = List.of();
+private String sheet = "";
     private boolean sealedByRelease1;
     private boolean hasDecided;
 
@@ -78,7 +85,22 @@ public final class Decisions {
         return surroundings;
     }
 
-    public Watcher watcher() {
+    public List<Mark> marks() {
+return marks;
+}
+
+/** These decisions, with what people said about the layout. */
+public Decisions marked(List<Mark> given) {
+marks = List.copyOf(given);
+return this;
+}
+
+/** Answers some questions with {@link #KEEP}, since a mark says that what they are about is read. */
+public void keep(Predicate<Question> questions) {
+kept.add(questions);
+}
+
+public Watcher watcher() {
         return watcher;
     }
 
@@ -132,6 +154,9 @@ public final class Decisions {
 
     private String decide(Question question, String unasked, boolean onlyWarns) throws UnreadableFileException {
         hasDecided = true;
+if (kept.stream().anyMatch(questions -> questions.test(question))) {
+return KEEP;
+}
         Optional<Choice> given = choice(question, answers.getOrDefault(question.id(), ""));
         if (given.isEmpty() && onlyWarns) {
             note(Message.of("reading.assumed")
@@ -162,7 +187,8 @@ public final class Decisions {
     public Decisions provisional() {
         Decisions copy = new Decisions(answers, Asker.ASSUME, surroundings);
         copy.sealedByRelease1 = sealedByRelease1;
-        return copy;
+        copy.kept.addAll(kept);
+return copy.marked(marks);
     }
 
     /** Whether nothing was decided or noted. */

@@ -143,7 +143,7 @@ private static void add(Map<String, List<Integer>> names, String name, int colum
     }
 
     /** Removes the group's name from a stacked header, if the rest is unique and only the rest matches a column. */
-    private Frame withoutGroups(Frame frame) {
+    Frame withoutGroups(Frame frame) {
         if (frame.header().size() < 2) {
             return frame;
         }

@@ -76,7 +76,7 @@ public final class Delimiters {
         return row.line() == 1 && row.text(0).regionMatches(true, 0, "sep=", 0, 4);
     }
 
-    private static List<String> lines(TextSource text) throws IOException {
+    static List<String> lines(TextSource text) throws IOException {
         List<String> lines = new ArrayList<>();
         long[] length = {0};
         text.with(Syntax.ofText(Syntax.Kind.DELIMITED, String.valueOf(UNUSED)))
@@ -90,7 +90,7 @@ public final class Delimiters {
         return lines;
     }
 
-    private static Syntax delimited(char sign, List<String> lines) {
+    static Syntax delimited(char sign, List<String> lines) {
         boolean single =
                 !lines.isEmpty() && lines.get(0).startsWith("'") && lines.get(0).contains("'" + sign + "'");
         boolean isWrapped = !lines.isEmpty()

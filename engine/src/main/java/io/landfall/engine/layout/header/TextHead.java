@@ -1,5 +1,9 @@
 package io.landfall.engine.layout.header;
 
+import io.landfall.engine.layout.mark.FieldNames;
+import io.landfall.engine.layout.mark.MarkedColumns;
+import io.landfall.engine.layout.mark.MarkedRows;
+import java.util.Optional;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
@@ -27,8 +31,20 @@ import java.util.Map;
  *
  * @param firstLine the lines before it were skipped as declared
  * @param asDeclared whether charset and delimiter are the declared ones
+ * @param columns the fields that belong to the table
  */
-public record TextHead(TextSource text, Frame frame, long firstLine, boolean asDeclared) {
+public record TextHead(TextSource text, Frame frame, long firstLine, boolean asDeclared, MarkedColumns columns) {
+/** With all fields. */
+public TextHead(TextSource text, Frame frame, long firstLine, boolean asDeclared) {
+this(text, frame, firstLine, asDeclared, MarkedColumns.ALL);
+}
+
+/** The same without the fields and lines that marks leave out. */
+TextHead marked(Decisions decisions) {
+MarkedColumns range = MarkedColumns.find(FieldNames.of(frame), decisions).orElse(MarkedColumns.ALL);
+return new TextHead(text, MarkedRows.cleaned(range.of(frame), decisions.marks()), firstLine, asDeclared, range);
+}
+
     /** Finds them without a contract. */
     public static TextHead guess(TextSource.Bytes bytes, String charset, Decisions decisions) throws IOException {
         TextSource plain = new TextSource(
@@ -38,14 +54,16 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
                         : marked(bytes, charset),
                 Syntax.of(CsvDialect.DEFAULT),
                 CsvDialect.DEFAULT);
-        TextSource text = plain.with(Delimiters.ranked(plain).get(0));
-        text = StrayQuotes.repair(
+        TextSource text = MarkedText.likeliest(plain, decisions.marks());
+Optional<TextHead> given = MarkedText.head(text, decisions.marks());
+        text = given.isPresent() ? StrayQuotes.repair(given.get().text(), given.get().frame(), false) : StrayQuotes.repair(
                 text, GuessedHeader.find(rows(text.grid(1)), new Decisions(Map.of(), Decisions.Asker.ASSUME)), false);
-        return new TextHead(text, frame(text.grid(1), decisions), 1, false);
+        return new TextHead(text, frame(text, decisions), 1, false).marked(decisions);
     }
 
-    private static Frame frame(Grid grid, Decisions decisions) throws IOException {
-        return UnnamedField.settle(GuessedHeader.find(rows(grid), decisions), List.of(), decisions);
+    private static Frame frame(TextSource text, Decisions decisions) throws IOException {
+Optional<TextHead> given = MarkedText.head(text, decisions.marks());
+        return UnnamedField.settle(given.isPresent() ? given.get().frame() : GuessedHeader.find(rows(text.grid(1)), decisions), List.of(), decisions);
     }
 
     /** The first rows, of which there is at least one. */
@@ -75,7 +93,11 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
     /** The charset of a text, by a question if several fit. */
     public static String charset(TextSource.Bytes bytes, String declared, List<String> words, Decisions decisions)
             throws IOException {
-        List<String> candidates;
+        Optional<String> given = MarkedText.charset(bytes, decisions.marks());
+if (given.isPresent()) {
+return given.get();
+}
+List<String> candidates;
         try (InputStream in = bytes.open()) {
             candidates = TextCharset.candidates(declared, in, words);
         }

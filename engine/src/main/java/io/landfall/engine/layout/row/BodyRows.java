@@ -1,5 +1,6 @@
 package io.landfall.engine.layout.row;
 
+import java.util.function.LongPredicate;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.LeftOut.Kind;
 import io.landfall.contract.reading.Question;
@@ -58,11 +59,12 @@ public final class BodyRows {
      * The part that a second look has in sorting.
      *
      * @param leftOut the lines that it has found to be no rows
+     * @param isData whether a line is marked as a row
      * @param rows receives each row of data
      * @param groups receives each line that is left out as the name of a group
      * @param mayReorder whether the recommended answer comes first; under older contracts, programs rely on the numbers of answers
      */
-    public record Review(Map<Long, Kind> leftOut, Consumer<Row> rows, Consumer<Row> groups, boolean mayReorder) {}
+    public record Review(Map<Long, Kind> leftOut, LongPredicate isData, Consumer<Row> rows, Consumer<Row> groups, boolean mayReorder) {}
 
     private BodyRows(
             Frame frame,
@@ -124,7 +126,9 @@ public final class BodyRows {
         if (known != null) {
             account.skip(row, known);
             totals.mark();
-        } else if (isBlank
+        } else if (review.isData().test(row.line())) {
+continueRows(row);
+} else if (isBlank
                 && (row.misquoted()
                         || (shape.width() == 1
                                 && !row.isOfSheet()
@@ -293,7 +297,11 @@ settleBlockTitles();
             account.skip(row, Kind.FOOTER);
             return;
         }
-        if (!pending.isEmpty() && rows > 0 && isItemBefore(row)) {
+        continueRows(row);
+}
+
+private void continueRows(Row row) throws UnreadableFileException {
+if (!pending.isEmpty() && rows > 0 && isItemBefore(row)) {
 pending.forEach(loose -> add(loose.row()));
 pending.clear();
 }

@@ -36,7 +36,7 @@ public record ColumnSum(BigDecimal withPoint, BigDecimal withComma, long count, 
     }
 
     /** With one more cell of a row. A number cell has only one meaning. */
-    ColumnSum plus(Row row, int field) {
+    public ColumnSum plus(Row row, int field) {
         CellType type = row.type(field);
         if (type != CellType.NUMBER) {
             return type.isFaulty() ? plus(UNREADABLE) : plus(row.text(field));
@@ -57,7 +57,7 @@ public record ColumnSum(BigDecimal withPoint, BigDecimal withComma, long count, 
     }
 
     /** Of the rows after an earlier state. */
-    ColumnSum since(ColumnSum earlier) {
+    public ColumnSum since(ColumnSum earlier) {
         return new ColumnSum(
                 withPoint.subtract(earlier.withPoint),
                 withComma.subtract(earlier.withComma),

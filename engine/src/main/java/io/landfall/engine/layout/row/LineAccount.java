@@ -1,5 +1,6 @@
 package io.landfall.engine.layout.row;
 
+import java.util.HashSet;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.LeftOut;
@@ -28,11 +29,16 @@ public final class LineAccount {
     private final NavigableMap<Long, Long> skipped = new TreeMap<>();
     private final NavigableMap<Long, Long> continued = new TreeMap<>();
 private LeftOut joined = new LeftOut(Kind.FOOTER, 0, List.of());
+private final Map<Kind, Set<Long>> sumsAndGroups = new EnumMap<>(Kind.class);
 private List<String> groups = List.of();
+private Map<String, String> headings = Map.of();
 
     /** Leaves a record of the body out. */
 public void skip(Row row, Kind kind) throws UnreadableFileException {
         count(row, kind);
+if (kind == Kind.SUBTOTAL || kind == Kind.TOTAL || kind == Kind.GROUP_HEADING) {
+sumsAndGroups.computeIfAbsent(kind, any -> new HashSet<>()).add(row.line());
+}
 extend(skipped, row);
 }
 
@@ -121,7 +127,17 @@ return new LeftOut(
         groups = levels;
     }
 
-    public Lines lines(Frame frame) {
+    /** Sets {@link Lines#headings()}. */
+public void headings(Map<String, String> names) {
+headings = names;
+}
+
+/** Whether a line is a total, a subtotal or the heading of a group, as the kind says. */
+public boolean has(long line, Kind kind) {
+return sumsAndGroups.getOrDefault(kind, Set.of()).contains(line);
+}
+
+public Lines lines(Frame frame) {
         Map<Kind, LeftOut> all = new EnumMap<>(kinds);
 if (joined.count() > 0) {
 all.merge(joined.kind(), joined, LineAccount::both);
@@ -131,7 +147,7 @@ return new Lines(
                 frame.header().size(),
                 frame.bodyLine(),
                 SkippedLines.notation(skipped),
-                List.copyOf(all.values()), groups, SkippedLines.notation(continued));
+                List.copyOf(all.values()), groups, SkippedLines.notation(continued), headings);
     }
 
     /** A note for each kind, except those that the contract declares. */

@@ -142,7 +142,7 @@ public record RowShape(List<CellKind> kinds, List<Integer> identifying, int used
     }
 
     /** The numbers of a row as written, by their fields. */
-    SortedMap<Integer, String> numbers(Row row) {
+    public SortedMap<Integer, String> numbers(Row row) {
         SortedMap<Integer, String> numbers = new TreeMap<>();
         for (int field = 0; field < width(); field++) {
             if (kinds.get(field) == CellKind.NUMBER

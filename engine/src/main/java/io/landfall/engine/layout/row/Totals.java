@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
  */
 public final class Totals {
     public static final String LEAVE_OUT = "leave-out";
-    public static final String KEEP = "keep";
+    public static final String KEEP = Decisions.KEEP;
 
     /** Earlier totals and headings from which a subtotal may count. */
     private static final int MAX_MARKS = 200;

@@ -1,5 +1,6 @@
 package io.landfall.engine.layout.secondlook;
 
+import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Question;
@@ -36,7 +37,8 @@ public final class SecondLook {
     private final Frame frame;
     private final RowShape shape;
     private final Doubts doubts;
-    private final Figures figures;
+    private final MarkedRows marked;
+private final Figures figures;
     private final LastBlock block;
     private final List<Line> lines = new ArrayList<>();
     private final Map<Long, LeftOut.Kind> leftOut = new HashMap<>();
@@ -44,7 +46,8 @@ public final class SecondLook {
     private int limit = FIRST_ROWS;
     private boolean isCut;
 
-    private SecondLook(Frame frame, RowShape shape, Doubts doubts) {
+    private SecondLook(Frame frame, RowShape shape, Doubts doubts, MarkedRows marked) {
+this.marked = marked;
         this.frame = frame;
         this.shape = shape;
         this.doubts = doubts;
@@ -55,9 +58,10 @@ public final class SecondLook {
     /** Sorts the records below a header into rows and lines that are left out. */
     public static BodyRows.Sorted sort(Grid whole, Frame frame, RowShape shape, Doubts doubts, boolean sampled)
             throws IOException {
-        PrintedLines printed = PrintedLines.settle(whole, frame, shape, doubts);
+        MarkedRows marked = MarkedRows.of(whole, frame, doubts.decisions());
+PrintedLines printed = PrintedLines.settle(marked.others(whole), frame, shape, doubts);
 Grid body = printed.without(whole);
-SecondLook look = new SecondLook(frame, shape, doubts);
+SecondLook look = new SecondLook(frame, shape, doubts, marked);
         Decisions provisional = doubts.decisions().provisional();
         BodyRows.Sorted sorted = BodyRows.sort(
                 body,
@@ -65,23 +69,28 @@ SecondLook look = new SecondLook(frame, shape, doubts);
                 shape,
                 provisional,
                 sampled,
-                new BodyRows.Review(Map.of(), look::add, look::addGroup, doubts.asks()));
+                new BodyRows.Review(marked.leftOut(), marked::isData, look::add, look::addGroup, doubts.asks()));
         look.judge();
         if (!look.leftOut.isEmpty() || !provisional.isUntouched()) {
+look.leftOut.putAll(marked.leftOut());
             sorted = BodyRows.sort(
                     body,
                     frame,
                     shape,
                     doubts.decisions(),
                     sampled,
-                    new BodyRows.Review(look.leftOut, row -> {}, row -> {}, doubts.asks()));
+                    new BodyRows.Review(look.leftOut, marked::isData, row -> {}, row -> {}, doubts.asks()));
         }
         printed.addTo(sorted.account());
 sorted.account().groups(look.levels);
-        return sorted;
+        marked.finish(whole, shape, sorted.account(), doubts.decisions());
+return sorted;
     }
 
     private void add(Row row) {
+if (marked.isData(row.line())) {
+return;
+}
         block.add(row);
         collect(row, false);
     }
@@ -139,7 +148,7 @@ leaveOut(others, LeftOut.Kind.FOOTER);
 
 private void judgeGroups() throws UnreadableFileException {
         lines.sort(Comparator.comparingLong(Line::number));
-        GroupLines found = GroupLines.settle(lines, frame, doubts);
+        GroupLines found = marked.hasGroups() ? new GroupLines(List.of(), List.of()) : GroupLines.settle(lines, frame, doubts);
         levels = Group.notation(found.groups());
         List<Line> heads = found.groups().stream().map(Group::head).toList();
         if (!found.parts().isEmpty() || !heads.stream().allMatch(Line::isGroup)) {

@@ -1,5 +1,6 @@
 package io.landfall.job.control.contracts;
 
+import java.util.regex.Pattern;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.InvalidEditException;
@@ -30,7 +31,9 @@ import java.util.stream.Stream;
 
 /** {@code propose}: drafts a proposed contract once more, with other answers to its questions, other matches of headers or another name for a column. */
 public final class ProposeAgain implements Handler {
-    private final Hdfs hdfs;
+    private static final Pattern EDITS = Pattern.compile("[{,]\\s*\"set\"\\s*:");
+
+private final Hdfs hdfs;
     private final ProposedContracts proposed;
     private final DraftFromInbox drafts;
     private final Clock clock;
@@ -47,13 +50,18 @@ public final class ProposeAgain implements Handler {
         String dataset = order.required(Argument.DATASET);
         ProposedContract before = proposed.required(dataset);
         Optional<String> changes = order.find(Argument.CHANGES);
-        ProposedContract again = draft(order, changes.isPresent() ? matched(before, changes.get()) : before);
+        ProposedContract again = draft(order, changes.isPresent() ? changed(before, changes.get()) : before);
         return Answer.done(Message.of("command.propose.done")
                 .with("passing", again.passing())
                 .with("rows", again.rows()));
     }
 
-    private static ProposedContract matched(ProposedContract before, String changes) throws RefusedException {
+    /** Changes are either edits, such as marks, or matches of headers. */
+private static ProposedContract changed(ProposedContract before, String changes) throws RefusedException {
+return EDITS.matcher(changes).find() ? before.withEdit(ContractChanges.named(Edit.parse(changes), before.contract())) : matched(before, changes);
+}
+
+private static ProposedContract matched(ProposedContract before, String changes) throws RefusedException {
         Optional<ColumnChoices> chosen = ColumnChoices.parse(changes);
         Optional<HeaderTimeline> shown = before.survey().flatMap(Survey::headers);
         if (chosen.isEmpty() || shown.isEmpty()) {

@@ -1,0 +1,41 @@
+package io.landfall.contract.dataset;
+
+import java.util.List;
+import io.landfall.contract.internal.sheet.Mark;
+import com.fasterxml.jackson.core.JsonPointer;
+import java.io.UncheckedIOException;
+
+/** Parses {@code landfall.marks}. */
+final class MarksParser {
+    private MarksParser() {}
+
+    static List<Mark> read(ContractDocument document, ContractProblems problems, JsonPointer place, ReadingRules.Mode mode) {
+        List<Mark> marks;
+        try {
+            marks = Mark.listOf(document.at(place));
+        } catch (UncheckedIOException e) {
+            problems.value(place, "must be a list of marks, such as [{mark: no-data, like: {starts: Page}}]");
+            return List.of();
+        }
+        if (mode == ReadingRules.Mode.STRICT && !marks.isEmpty()) {
+            problems.value(place, "has no effect on strict reading; set " + ReadingRulesParser.READING + " to ask");
+        }
+        for (int i = 0; i < marks.size(); i++) {
+            if (!marks.get(i).hasContent()) {
+                problems.value(place.appendIndex(i), "needs " + needs(marks.get(i).mark()));
+            }
+        }
+        return marks;
+    }
+
+    private static String needs(Mark.Kind kind) {
+        return switch (kind) {
+            case READ_SHEET, ONLY_SHEET, LEAVE_SHEET -> "a value: the name of the sheet";
+            case CHARSET -> "a value: UTF-8, UTF-16 or a charset with one byte a character";
+            case DELIMITER -> "a value: a punctuation sign, a tab, spaces or aligned";
+            case HEADER, NO_HEADER -> "names: the texts of the header";
+            case COLUMNS -> "names: the first and the last header";
+            case ROWS_AFTER, ROWS_BEFORE, SUBTOTAL, GROUP, NO_DATA, DATA -> "like: what its lines have in common";
+        };
+    }
+}

@@ -1,0 +1,95 @@
+package io.landfall.engine.layout.header;
+
+import java.nio.charset.Charset;
+import java.util.Collections;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.format.record.Grid;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.engine.layout.mark.MarkedHeader;
+import io.landfall.engine.layout.mark.MarkedRows;
+import java.util.Optional;
+import java.util.Set;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import io.landfall.contract.reading.Syntax;
+import io.landfall.format.text.TextCharset;
+import io.landfall.format.csv.TextSource;
+/** The charset, the delimiter and the header that marks give a text. */
+public final class MarkedText {
+    private static final int HEAD_BYTES = 1 << 20;
+
+    private MarkedText() {}
+
+    /** The marked charset, unless the text shows that it is Unicode. */
+    static Optional<String> charset(TextSource.Bytes bytes, List<Mark> marks) throws IOException {
+        List<Mark> marked = Mark.Kind.CHARSET.among(marks);
+        if (marked.isEmpty()) {
+            return Optional.empty();
+        }
+        String head;
+        try (InputStream in = bytes.open()) {
+            head = new String(in.readNBytes(HEAD_BYTES), StandardCharsets.UTF_8);
+        }
+        int invalid = head.indexOf('\uFFFD');
+        boolean isUtf8 = (invalid < 0 || invalid == head.length() - 1) && head.chars().anyMatch(sign -> sign > 0x7F && sign != '\uFFFD');
+        try (InputStream in = bytes.open()) {
+            return Optional.of(TextCharset.find(isUtf8 ? "UTF-8" : Charset.forName(marked.get(0).value()).name(), in, List.of()));
+        }
+    }
+
+    /** The text with the marked delimiter, if that splits one of its first lines. */
+    static Optional<TextSource> split(TextSource text, List<Mark> marks) throws IOException {
+        for (Mark mark : Mark.Kind.DELIMITER.among(marks)) {
+            Optional<Syntax> syntax = switch (mark.value()) {
+                case "spaces" -> Optional.of(Syntax.ofText(Syntax.Kind.SPACES, ""));
+                case "aligned" -> AlignedColumns.find(Delimiters.lines(text).stream().filter(line -> line.strip().contains("  ") || line.startsWith("--")).toList());
+                default -> Optional.of(Delimiters.delimited(mark.value().charAt(0), Delimiters.lines(text)));
+            };
+            if (syntax.isPresent() && Delimiters.head(text.with(syntax.get()).grid(1)).stream().anyMatch(row -> row.size() > 1)) {
+                return syntax.map(text::with);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The text with the marked delimiter, or else with the likeliest. */
+    public static TextSource likeliest(TextSource text, List<Mark> marks) throws IOException {
+        Optional<TextSource> marked = split(text, marks);
+        return marked.isPresent() ? marked.get() : text.with(Delimiters.ranked(text).get(0));
+    }
+
+    /** The marked head, by the text's syntax or else by another. */
+    static Optional<TextHead> head(TextSource text, List<Mark> marks) throws IOException {
+        Set<Syntax> candidates = new LinkedHashSet<>(List.of(text.syntax()));
+        if (!Mark.Kind.HEADER.among(marks).isEmpty()) {
+            candidates.addAll(Delimiters.ranked(text));
+        }
+        for (Syntax syntax : candidates) {
+            Optional<Frame> frame = frame(text.with(syntax).grid(1), marks);
+            if (frame.isPresent()) {
+                return Optional.of(new TextHead(text.with(syntax), widened(frame.get(), marks), 1, true));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A header may name only the first fields. One name too few is a question. */
+    private static Frame widened(Frame frame, List<Mark> marks) {
+        int unnamed = Frame.usualSize(MarkedRows.cleaned(frame, marks).below()) - frame.names().size();
+        return unnamed < 2 ? frame : frame.withNames(Stream.concat(frame.names().stream(), Collections.nCopies(unnamed, "").stream()).toList());
+    }
+
+    /** The frame of a text or a sheet whose header is marked, or which is marked to have none. */
+    public static Optional<Frame> frame(Grid grid, List<Mark> marks) throws IOException {
+        Optional<Frame> named = MarkedHeader.find(grid, marks);
+        return named.isPresent() || Mark.Kind.NO_HEADER.among(marks).isEmpty()
+                ? named
+                : Optional.of(MarkedHeader.without(GuessedHeader.find(TextHead.rows(grid), new Decisions(Map.of(), Decisions.Asker.ASSUME)), marks));
+    }
+}

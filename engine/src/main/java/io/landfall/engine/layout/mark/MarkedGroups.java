@@ -1,0 +1,82 @@
+package io.landfall.engine.layout.mark;
+
+import java.util.ArrayList;
+import io.landfall.engine.layout.row.CellKind;
+import java.util.stream.Collectors;
+import java.util.HashMap;
+import io.landfall.engine.layout.row.HeaderKey;
+import java.util.stream.IntStream;
+import io.landfall.engine.layout.row.LineAccount;
+import io.landfall.contract.internal.sheet.LinePattern;
+import java.util.List;
+import java.util.Map;
+import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.message.Message;
+import java.util.NavigableMap;
+import io.landfall.format.record.Row;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import io.landfall.format.source.UnreadableFileException;
+/** Finds where each marked group ends: at the next one of its level or a higher one, or at a row that is no deeper than a parent. */
+final class MarkedGroups {
+    /** The names of a text's groups are listed in the ledger. */
+    private static final int MAX_HEADINGS = 50_000;
+
+    private final List<Head> stacked = new ArrayList<>();
+    private final NavigableMap<Integer, Head> open = new TreeMap<>();
+    private final NavigableMap<Integer, List<String>> spans = new TreeMap<>();
+    private final Map<String, String> headings = new HashMap<>();
+    private long last;
+
+    private record Head(BodyLine line, Mark mark) {}
+
+    void addHead(BodyLine line, Mark mark) {
+        stacked.add(new Head(line, mark));
+    }
+
+    void addRow(BodyLine line) {
+        for (int at = 0; at < stacked.size(); at++) {
+            Head head = stacked.get(at);
+            // Of levels that look the same, the lowest stands directly above the rows.
+            int lower = Math.max(1, head.mark().rows()) - 1;
+            long following = stacked.subList(at + 1, stacked.size()).stream().limit(lower).takeWhile(next -> next.mark().equals(head.mark())).count();
+            int level = Math.max(1, head.mark().level()) + lower - (int) following;
+            close(level);
+            open.put(level, head);
+        }
+        stacked.clear();
+        open.entrySet().stream()
+                .filter(each -> each.getValue().mark().like().orElseThrow().traits().contains(LinePattern.Trait.PARENT) && line.depth() <= each.getValue().line().depth())
+                .map(Map.Entry::getKey).findFirst().ifPresent(this::close);
+        last = line.number();
+    }
+
+    private void close(int from) {
+        open.tailMap(from).forEach((level, head) -> {
+            Row row = head.line().row();
+            spans.computeIfAbsent(level, any -> new ArrayList<>()).add(row.line() + "-" + Math.max(row.line(), last));
+            if (!row.isOfSheet()) {
+                headings.put(String.valueOf(row.line()), name(row.texts()));
+            }
+        });
+        open.tailMap(from).clear();
+    }
+
+    /** As on a sheet: the first cell, and the further words. */
+    private static String name(List<String> texts) {
+        return HeaderKey.tidy(Stream.concat(texts.stream().limit(1), texts.stream().filter(text -> CellKind.of(text) == CellKind.TEXT && Wording.hasLetters(text))).distinct().collect(Collectors.joining(" ")));
+    }
+
+    boolean isEmpty() {
+        return open.isEmpty() && spans.isEmpty();
+    }
+
+    void pin(LineAccount account) throws UnreadableFileException {
+        close(1);
+        if (headings.size() > MAX_HEADINGS) {
+            throw new UnreadableFileException("too-many-remarks", Message.of("mark.many-groups").with("max", MAX_HEADINGS));
+        }
+        account.groups(IntStream.rangeClosed(1, spans.lastKey()).mapToObj(level -> String.join(",", spans.getOrDefault(level, List.of()))).toList());
+        account.headings(headings);
+    }
+}

@@ -1,0 +1,130 @@
+package io.landfall.engine.view;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import io.landfall.engine.layout.mark.BodyLine;
+import java.util.Collections;
+import java.util.stream.Collectors;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.engine.layout.mark.FieldNames;
+import java.util.HashMap;
+import java.io.IOException;
+import io.landfall.contract.edit.InvalidEditException;
+import io.landfall.contract.internal.sheet.LinePattern;
+import io.landfall.contract.reading.Lines;
+import java.util.List;
+import java.util.Map;
+import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.engine.layout.mark.MarkedRows;
+import io.landfall.engine.layout.mark.MarkedSums;
+import io.landfall.contract.message.Message;
+import java.util.Optional;
+import io.landfall.contract.internal.sheet.Pointing;
+import java.util.Set;
+import io.landfall.format.source.UnreadableFileException;
+import io.landfall.engine.layout.mark.Wording;
+/** Adds the marks that say what lines are. */
+final class LineMarks {
+    private static final int MAX_LEVELS = 8;
+    private static final int MAX_PATTERNS = 20;
+
+    private final Page page;
+    private final Optional<DatasetContract> contract;
+    private final List<Mark> marks;
+
+    LineMarks(Page page, Optional<DatasetContract> contract, List<Mark> marks) {
+        this.page = page;
+        this.contract = contract;
+        this.marks = marks;
+    }
+
+    /** Marks the lines like the chosen ones, but none of those that were pointed at as something else. */
+    void add(Mark.Kind kind, Pointing pointing, Set<Long> unlike) throws IOException {
+        ShownLines shown = ShownLines.of(page, contract, marks, pointing.lines());
+        BitSet examples = shown.where(line -> pointing.lines().contains(line.number()));
+        if (examples.isEmpty()) {
+            throw new InvalidEditException(pointing.lines().isEmpty() ? Message.of("mark.no-line") : Message.of("mark.outside").with("line", pointing.lines().get(0)));
+        }
+        // Groups have any names, so the other mark makes the exception.
+        BitSet others = shown.where(line -> unlike.contains(line.number()) && (kind != Mark.Kind.GROUP || line.has(LinePattern.Trait.NUMBERS)));
+        for (Mark mark : marks) {
+            if (mark.mark().isOfLines() && mark.mark() != kind && (kind == Mark.Kind.DATA || kind == Mark.Kind.NO_DATA)) {
+                BitSet taken = shown.matching(mark.like().orElseThrow());
+                BodyLine example = shown.lines().get(examples.nextSetBit(0));
+                taken.andNot(shown.matching(LinePattern.ANY.labelled("", Wording.general(example.row().text(example.first())), "", "")));
+                others.or(taken);
+            }
+        }
+        others.andNot(examples);
+        List<Integer> fields = pointing.columns().size() == 1 ? List.of(page.open(contract, marks).columns().indexOf(pointing.columns().get(0))) : List.of();
+        LikeLines alike = new LikeLines(shown, kind, others);
+        for (int count = 0; !examples.isEmpty(); count++) {
+            if (count == MAX_PATTERNS) {
+                throw new InvalidEditException(Message.of("mark.unlike"));
+            }
+            int first = examples.nextSetBit(0);
+            LinePattern like = alike.find(examples, fields).or(() -> alike.find(examples.get(0, first + 1), fields))
+                    .orElseThrow(() -> new InvalidEditException(Message.of("mark.no-difference").with("line", shown.lines().get(first).number())));
+            BitSet lines = shown.matching(like);
+            marks.removeIf(mark -> mark.mark().isOfLines() && shown.matching(mark.like().orElseThrow()).equals(lines));
+            marks.add(Mark.ofLines(kind, like));
+            examples.andNot(lines);
+        }
+    }
+
+    /** Gives the marks of this page what only all of them together show: the levels of groups, and the columns of sums. */
+    void complete() throws IOException {
+        Page.Opened opened = page.open(contract, marks);
+        MarkedRows rows = MarkedRows.of(opened.body(), opened.frame(), marks);
+        Map<Mark, Mark> levelled = levelled(stacks(opened, rows));
+        Map<Mark, List<String>> sums = sums(opened, rows);
+        marks.replaceAll(mark -> levelled.getOrDefault(mark, mark).withSums(mark.sums().isEmpty() ? sums.getOrDefault(mark, List.of()) : mark.sums()));
+    }
+
+    private Map<Mark, List<String>> sums(Page.Opened opened, MarkedRows rows) throws IOException {
+        Lines lines;
+        try {
+            lines = opened.sorted(marks).lines(opened.frame());
+        } catch (UnreadableFileException e) {
+            return Map.of(); // reading the file reports it
+        }
+        MarkedSums sums = new MarkedSums(opened.body(), opened.frame().shape(), lines, rows.summing().keySet());
+        return rows.summing().values().stream().distinct().collect(Collectors.toMap(mark -> mark, mark -> sums.agreeing(rows.summing(), mark).stream().map(FieldNames.of(opened.frame())::name).toList()));
+    }
+
+    /** The marks of each run of groups that has no row in it. */
+    private static List<List<Mark>> stacks(Page.Opened opened, MarkedRows rows) throws IOException {
+        List<List<Mark>> stacks = new ArrayList<>();
+        List<Mark> stack = new ArrayList<>();
+        BodyLine.read(opened.body(), line -> {
+            Mark mark = rows.summing().get(line.number());
+            if (mark != null && mark.mark() == Mark.Kind.GROUP) {
+                stack.add(mark);
+            } else if (!stack.isEmpty() && !rows.leftOut().containsKey(line.number())) {
+                stacks.add(List.copyOf(stack));
+                stack.clear();
+            }
+        });
+        return stacks;
+    }
+
+    /** A group is below an earlier one that stands directly above it somewhere, or that is less deep. */
+    private static Map<Mark, Mark> levelled(List<List<Mark>> stacks) {
+        Map<Mark, Mark> levelled = new HashMap<>();
+        for (List<Mark> stack : stacks) {
+            for (Mark mark : stack) {
+                if (!levelled.containsKey(mark)) {
+                    int level = Math.min(MAX_LEVELS, levelled.entrySet().stream()
+                            .filter(upper -> depth(upper.getKey()) < depth(mark) || stacks.stream().anyMatch(each -> Collections.indexOfSubList(each, List.of(upper.getKey(), mark)) >= 0))
+                            .mapToInt(upper -> upper.getValue().level() + Math.max(1, upper.getValue().rows())).max().orElse(1));
+                    levelled.put(mark, mark.atLevels(level, Math.min(MAX_LEVELS + 1 - level, Collections.frequency(stack, mark))));
+                }
+            }
+        }
+        return levelled;
+    }
+
+    private static int depth(Mark mark) {
+        return mark.like().map(like -> like.outline().orElse(0) + like.indent().orElse(0)).orElse(0);
+    }
+}
