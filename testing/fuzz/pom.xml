@@ -92,8 +92,8 @@
                 <configuration>
                   <outputFile>${project.build.directory}/fuzz.classpath</outputFile>
                   <!-- Jazzer looks through every jar when it starts; nothing that is fuzzed needs these. -->
-                  <excludeGroupIds>org.duckdb,com.tngtech.archunit,org.junit.jupiter,org.junit.platform,org.junit.vintage,org.assertj,org.apache.logging.log4j,org.apache.poi</excludeGroupIds>
-                  <excludeArtifactIds>byte-buddy</excludeArtifactIds>
+                  <excludeGroupIds>org.duckdb,com.tngtech.archunit,org.junit.jupiter,org.junit.platform,org.junit.vintage,org.assertj</excludeGroupIds>
+                  <excludeArtifactIds>byte-buddy,log4j-core,log4j-slf4j2-impl,poi-ooxml-lite,xmlbeans</excludeArtifactIds>
                 </configuration>
               </execution>
             </executions>

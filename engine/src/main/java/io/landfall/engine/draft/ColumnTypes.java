@@ -8,6 +8,7 @@ import io.landfall.engine.draft.ColumnProfile.Sign;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.format.bank.BankFormat;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.ShortestDecimal;
 import java.util.stream.Collectors;
@@ -105,6 +106,16 @@ final class ColumnTypes {
     /** The type of a column whose spelling is decided. */
     static Decision decide(ColumnProfile column, FileFormat format) {
         boolean typed = format == FileFormat.PARQUET || format == FileFormat.AVRO;
+        if (format == FileFormat.BANK_EXCHANGE && !BankFormat.isAmount(column.header)) {
+            if (!BankFormat.isDate(column.header)) {
+                return kind(column) == CellKind.TEXT
+                        ? text(column)
+                        : new Decision(DeclaredType.of("string"), "", Values.ANY);
+            }
+            if (kind(column) == CellKind.EMPTY) {
+                return new Decision(new DeclaredType("date", "dd.MM.yyyy", "", ""), "", Values.ANY);
+            }
+        }
         if (!column.elapsed.format().isEmpty()) {
             return new Decision(
                     new DeclaredType("time", column.elapsed.format(), "", ""),

@@ -167,7 +167,8 @@ final class LayoutSearch {
                     records.get().hasSchema(),
                     layout -> new RecordGrid(() -> Formats.open(contract, container, format, layout)));
             addRecords(entry, format, table);
-            TitleParameters.add(parameters, StatedFacts.settle(container, entry.number(), records.get(), decisions), contract);
+            TitleParameters.add(
+                    parameters, StatedFacts.settle(container, entry.number(), records.get(), decisions), contract);
         } else {
             TableFinder.Matched matched = finder.match(() -> container.open(entry.number()));
             explainsBetter = true;

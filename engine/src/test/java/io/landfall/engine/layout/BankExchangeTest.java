@@ -51,6 +51,17 @@ class BankExchangeTest {
     }
 
     @Test
+    void draftsTheTypesThatTheNextStatementNeeds() throws IOException {
+        DatasetContract contract = draft(file("СекцияДокумент=Чек\nНомер=7\nСумма=20\nДатаСписано=\nКонецДокумента\n"));
+        assertThat(Reading.of(
+                                contract,
+                                file(
+                                        "СекцияДокумент=Чек\nНомер=7/А\nСумма=0.55\nДатаСписано=03.05.2026\nКонецДокумента\n"))
+                        .rows())
+                .containsExactly("Чек|7/А|0.55|2026-05-03");
+    }
+
+    @Test
     void countsDaysWithinAStatedPeriodOnce() throws IOException {
         assertThat(read(file(account(1, 9, "0", "20") + account(3, 3, "0", "20") + PAYMENT))
                         .rows())

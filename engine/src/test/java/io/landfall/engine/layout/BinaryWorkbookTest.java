@@ -83,6 +83,18 @@ class BinaryWorkbookTest {
     }
 
     @Test
+    void keepsARaisedDigitOutOfItsNumber() throws IOException {
+        record(43, 0, 400 + (1 << 16));
+        record(19, new byte[] {1}, "571", 1, 2 + (2 << 16));
+        item(1, 0, "Tea", 15);
+        record(0, 2, 0, 0);
+        record(6, 0, 0, "Rice");
+        record(7, 1, 0, 1);
+        record(146);
+        assertThat(read().rows()).containsExactly("Tea|15|", "Rice|57|");
+    }
+
+    @Test
     void readsDatesAndMergesAndLeavesOutASumAndAHiddenSheet() throws IOException {
         item(1, 0, "Чай", 1.5);
         record(2, 2, DATE, 45_658 * 4 + 2);

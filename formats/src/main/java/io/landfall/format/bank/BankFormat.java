@@ -18,6 +18,16 @@ import java.util.Optional;
 public final class BankFormat implements Format {
     private static final int EDGE = 512;
 
+    /** Whether a field is an amount. Digits in any other are a code, and have letters or points in the next statement. */
+    public static boolean isAmount(String field) {
+        return field.contains("Сумма");
+    }
+
+    /** Whether a field is a date, although a statement may have none in it. */
+    public static boolean isDate(String field) {
+        return field.startsWith("Дата");
+    }
+
     @Override
     public FileFormat id() {
         return FileFormat.BANK_EXCHANGE;

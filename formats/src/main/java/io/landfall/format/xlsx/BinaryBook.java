@@ -4,6 +4,7 @@ import io.landfall.format.container.ZipParts;
 import io.landfall.format.sheet.BookBuilder;
 import io.landfall.format.sheet.NumberStyle;
 import io.landfall.format.sheet.SharedTexts;
+import io.landfall.format.sheet.Superscripts;
 import io.landfall.format.sheet.TextStyle;
 import java.io.EOFException;
 import java.io.IOException;
@@ -34,10 +35,21 @@ final class BinaryBook {
     private final List<NumberStyle> numbers = new ArrayList<>();
     private final List<TextStyle> texts = new ArrayList<>();
     private final BitSet boldFonts = new BitSet();
+    private final BitSet raisedFonts = new BitSet();
     private int fonts;
     private boolean inCellStyles;
 
-    private BinaryBook() {}
+    /** Reads the styles. */
+    BinaryBook(ZipParts parts, Workbook workbook) throws IOException {
+        Optional<String> part = workbook.part("styles");
+        if (part.isPresent()) {
+            BinaryPart.read(
+                    parts,
+                    part.get(),
+                    IntStream.of(FONT, FORMAT, STYLE, BEGIN_CELL_STYLES, END_CELL_STYLES),
+                    this::take);
+        }
+    }
 
     static void readSheets(ZipParts parts, String part, Workbook workbook, BookBuilder book) throws IOException {
         boolean[] isComplete = {false};
@@ -57,30 +69,35 @@ final class BinaryBook {
         }
     }
 
-    static SharedTexts strings(ZipParts parts, String part) throws IOException {
+    SharedTexts strings(ZipParts parts, Workbook workbook) throws IOException {
         SharedTexts strings = new SharedTexts();
-        BinaryPart.read(
-                parts, part, IntStream.of(TEXT), (type, record) -> strings.add(BinaryPart.text(record.position(1))));
+        Optional<String> part = workbook.part("sharedStrings");
+        if (part.isPresent()) {
+            BinaryPart.read(parts, part.get(), IntStream.of(TEXT), (type, record) -> strings.add(richText(record)));
+        }
         return strings;
     }
 
-    static CellFormats formats(ZipParts parts, Workbook workbook) throws IOException {
-        BinaryBook styles = new BinaryBook();
-        Optional<String> part = workbook.part("styles");
-        if (part.isPresent()) {
-            BinaryPart.read(
-                    parts,
-                    part.get(),
-                    IntStream.of(FONT, FORMAT, STYLE, BEGIN_CELL_STYLES, END_CELL_STYLES),
-                    styles::take);
+    /** Each run has its first character and its font. */
+    private String richText(ByteBuffer record) {
+        boolean hasRuns = (record.get() & 1) != 0;
+        String text = BinaryPart.text(record);
+        BitSet raised = new BitSet();
+        for (int runs = hasRuns && !raisedFonts.isEmpty() ? record.getInt() : 0; runs > 0; runs--) {
+            raised.set(Math.min(record.getChar(), text.length()), text.length(), raisedFonts.get(record.getChar()));
         }
-        return new CellFormats(styles.numbers, styles.texts);
+        return Superscripts.shown(text, raised);
+    }
+
+    CellFormats formats() {
+        return new CellFormats(numbers, texts);
     }
 
     private void take(int type, ByteBuffer record) {
         if (type == FORMAT) {
             custom.put((int) record.getChar(), NumberStyle.ofCode(BinaryPart.text(record)));
         } else if (type == FONT && fonts < CellFormats.MAX_STYLES) {
+            raisedFonts.set(fonts, record.getChar(6) == 1);
             boldFonts.set(fonts++, record.getChar(4) >= BOLD_WEIGHT);
         } else if (type == STYLE && inCellStyles && numbers.size() < CellFormats.MAX_STYLES) {
             int format = record.getChar(2);

@@ -37,8 +37,10 @@ public final class XlsxFormat implements BookFormat {
     public void decode(Original data, ContentLimits limits, BookBuilder book) throws IOException {
         ZipParts parts = new ZipParts(data, limits);
         Workbook workbook = new Workbook(parts, book);
-        SharedTexts strings = strings(parts, workbook);
-        CellFormats formats = workbook.isBinary() ? BinaryBook.formats(parts, workbook) : CellFormats.read(workbook);
+        Optional<BinaryBook> binary =
+                workbook.isBinary() ? Optional.of(new BinaryBook(parts, workbook)) : Optional.empty();
+        SharedTexts strings = binary.isPresent() ? binary.get().strings(parts, workbook) : strings(parts, workbook);
+        CellFormats formats = binary.isPresent() ? binary.get().formats() : CellFormats.read(workbook);
         for (Workbook.SheetPart sheet : workbook.sheets()) {
             book.sheet(sheet.name(), sheet.hidden());
             try {
@@ -60,9 +62,6 @@ public final class XlsxFormat implements BookFormat {
         String part = workbook.part("sharedStrings").orElse("");
         if (part.isEmpty()) {
             return new SharedTexts();
-        }
-        if (workbook.isBinary()) {
-            return BinaryBook.strings(parts, part);
         }
         try (InputStream in = parts.open(part)) {
             return SharedStrings.scan(in);
