@@ -31,7 +31,7 @@ public final class GuessedHeader {
     private GuessedHeader(List<Row> rows, Decisions decisions) {
         this.rows = rows;
         this.decisions = decisions;
-        int width = Frame.usualSize(Frame.beforeTrailer(rows));
+        int width = TableWidth.of(Frame.beforeTrailer(rows));
         List<Row> regular = rows.stream()
                 .filter(row -> row.size() == width && row.filled() >= Math.min(2, width))
                 .toList();
@@ -77,7 +77,10 @@ public final class GuessedHeader {
                     ? stacked(data - 1)
                     : Frame.of(rows, data - 1, data - 1);
         }
-        if (NumberedHeader.isPossible(rows, data, shape) && asks(data, true)) {
+        if (data > 0 && namesFirstFields(rows.get(data - 1))) {
+return Frame.of(rows, data - 1, data);
+}
+if (NumberedHeader.isPossible(rows, data, shape) && asks(data, true)) {
             return stacked(data);
         }
         while (data > 0
@@ -96,7 +99,7 @@ public final class GuessedHeader {
             Row row = rows.get(at);
             RowShape.Fit fit = shape.fit(row);
             boolean fits = fit.good() > 0 && fit.good() >= 10 * fit.bad() && !UnitRows.matches(row, shape);
-            if (fits && !isLabelled(row) && !isMetadata(at, hasNames)) {
+            if (fits && !isLabelled(row) && !(hasNames && describesColumns(row)) && !isMetadata(at, hasNames)) {
                 return at;
             }
             hasNames |= isNames(at);
@@ -126,7 +129,18 @@ public final class GuessedHeader {
         return false;
     }
 
-    private boolean isRepetition(int at) {
+    /** Such as the number of observations of each series, with its label above the times. */
+private boolean describesColumns(Row row) {
+return shape.kinds().get(0) == CellKind.TIME && CellKind.of(row, 0) == CellKind.TEXT && row.text(0).chars().noneMatch(Character::isDigit);
+}
+
+/** Whether a line has only words, for more than half of the fields. */
+private boolean namesFirstFields(Row row) {
+return row.filled() == row.size() && 2 * row.size() > shape.width() && shape.fit(row).bad() > 2 && !isLabelled(row)
+&& row.texts().stream().noneMatch(text -> CellKind.of(text).isTyped());
+}
+
+private boolean isRepetition(int at) {
         return rows.subList(0, at).stream()
                 .anyMatch(row -> row.cells().equals(rows.get(at).cells()));
     }

@@ -115,7 +115,9 @@ return marked;
 int[] levelled = IntStream.range(0, depths.length)
 .map(at -> depths[at > 0 && neighbours.contains(lines.get(at - 1).number()) ? at - 1 : at]).toArray();
 Hierarchy other = new Hierarchy(lines, amounts, levelled, beforeParts);
-return other.unequal.size() + neighbours.size() < marked.unequal.size() ? other : marked;
+boolean haveNoFigures = marked.unequal.stream().filter(group -> neighbours.contains(group.head().number()))
+.noneMatch(group -> group.inside().get(0).hasNumbers());
+return haveNoFigures || other.unequal.size() + neighbours.size() < marked.unequal.size() ? other : marked;
 }
 
 /** Whether a line only says "of which:". */
