@@ -28,7 +28,12 @@ final class MarkedGroups {
     private final Map<String, String> headings = new HashMap<>();
     private long last;
 
-    private record Head(BodyLine line, Mark mark) {}
+    private record Head(BodyLine line, Mark mark) {
+boolean endsAbove(BodyLine row) {
+LinePattern like = mark.like().orElseThrow();
+return line.isParent() && (like.outline().isPresent() || like.traits().contains(LinePattern.Trait.PARENT)) && row.depth() <= line.depth();
+}
+}
 
     void addHead(BodyLine line, Mark mark) {
         stacked.add(new Head(line, mark));
@@ -46,7 +51,7 @@ final class MarkedGroups {
         }
         stacked.clear();
         open.entrySet().stream()
-                .filter(each -> each.getValue().mark().like().orElseThrow().traits().contains(LinePattern.Trait.PARENT) && line.depth() <= each.getValue().line().depth())
+                .filter(each -> each.getValue().endsAbove(line))
                 .map(Map.Entry::getKey).findFirst().ifPresent(this::close);
         last = line.number();
     }

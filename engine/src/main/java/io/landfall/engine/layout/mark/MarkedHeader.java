@@ -1,5 +1,6 @@
 package io.landfall.engine.layout.mark;
 
+import java.util.regex.Pattern;
 import java.util.ArrayList;
 import java.util.stream.Collectors;
 import io.landfall.engine.layout.row.Frame;
@@ -20,6 +21,7 @@ public final class MarkedHeader {
     private static final int MAX_CELLS = 1_000_000;
     private static final int ROWS_BELOW = 1_200;
     private static final int TITLE_ROWS = 3;
+private static final Pattern DATED = Pattern.compile("\\D*|(?=.*\\p{L}).*\\b(20\\d\\d|\\d\\d\\.\\d\\d\\.\\d\\d)(\\D.*)?");
 
     private MarkedHeader() {}
 
@@ -72,9 +74,9 @@ break;
         return best;
     }
 
-    /** A bare number must be the same, or each row of numbers would be such a header. */
+    /** Only dates may change. With any numbers, a row of data could pass as a line of the header. */
     private static Set<String> keys(List<String> names) {
-        return names.stream().filter(name -> !name.isEmpty()).map(name -> HeaderKey.of(Wording.hasLetters(name) ? Wording.general(name) : name)).collect(Collectors.toSet());
+        return names.stream().filter(name -> !name.isEmpty()).map(name -> HeaderKey.of(DATED.matcher(name).matches() ? Wording.general(name) : name)).collect(Collectors.toSet());
     }
 
     /** The frame of a table without a header. It begins where a mark says, or else where the guessed frame does. */

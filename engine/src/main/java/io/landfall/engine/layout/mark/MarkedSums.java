@@ -27,7 +27,7 @@ import io.landfall.engine.layout.row.TotalCheck;
 import io.landfall.engine.layout.row.Totals;
 import java.util.TreeMap;
 import io.landfall.format.source.UnreadableFileException;
-/** Compares marked lines with the rows between them and another line that is no row, above or below. */
+/** Compares marked lines with the rows between them and another line that is no row or is less deep, above or below. */
 public final class MarkedSums {
     /** How many such lines are tried in each direction, beside the next ones of the same mark and the ends of the table. */
     private static final int REACH = 200;
@@ -45,14 +45,20 @@ public final class MarkedSums {
         ColumnSum[] sums = new ColumnSum[shape.width()];
         Arrays.fill(sums, ColumnSum.NONE);
         stops.add(List.of(sums));
-        body.read(row -> {
+        int[] depth = {0};
+body.read(row -> {
+int above = depth[0];
+depth[0] = new BodyLine(row, false, false).depth();
             if (wanted.contains(row.line())) {
                 marked.put(row.line(), new Stop(row, stops.size()));
             }
             if (skipped.contains(row.line())) {
                 return stops.add(List.of(sums));
             }
-            for (int field = 0; field < sums.length; field++) {
+            if (depth[0] < above) {
+stops.add(List.of(sums));
+}
+for (int field = 0; field < sums.length; field++) {
                 if (shape.kinds().get(field) == CellKind.NUMBER) {
                     sums[field] = row.misquoted() || row.extent() > sums.length ? sums[field].plus(ColumnSum.UNREADABLE) : sums[field].plus(row, field);
                 }
