@@ -1,10 +1,10 @@
 package io.landfall.contract.reading;
 
-import java.util.Map;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What the lines of a text are: {@code lines = headerRows + left out + read}. A record with line breaks in quotes counts once.
@@ -24,7 +24,8 @@ public record Lines(
         @JsonSetter(nulls = Nulls.AS_EMPTY) String skipped,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<LeftOut> leftOut,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> groups,
-@JsonSetter(nulls = Nulls.AS_EMPTY) String continued, @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> headings) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String continued,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> headings) {
     /** For formats in which every record is a row. */
     public static final Lines NONE = new Lines(0, 0, 1, "", List.of());
 
@@ -32,16 +33,16 @@ public record Lines(
     public Lines {
         leftOut = List.copyOf(leftOut);
         groups = List.copyOf(groups);
-headings = Map.copyOf(headings);
+        headings = Map.copyOf(headings);
     }
 
     /** Without groups. */
     public Lines(long header, int headerRows, long body, String skipped, List<LeftOut> leftOut) {
         this(header, headerRows, body, skipped, leftOut, List.of(), "", Map.of());
-}
+    }
 
-/** The groups of a level from 1; empty if it has none. */
-public String groupsAt(int level) {
-return level <= groups.size() ? groups.get(level - 1) : "";
-}
+    /** The groups of a level from 1; empty if it has none. */
+    public String groupsAt(int level) {
+        return level <= groups.size() ? groups.get(level - 1) : "";
+    }
 }

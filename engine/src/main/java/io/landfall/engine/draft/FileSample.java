@@ -1,9 +1,8 @@
 package io.landfall.engine.draft;
 
-import io.landfall.contract.internal.sheet.Mark;
-import io.landfall.engine.layout.mark.MarkedSheets;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.date.FileDates;
@@ -11,6 +10,7 @@ import io.landfall.engine.inspection.ZipContent;
 import io.landfall.engine.layout.GuessedSheets;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.CrossTable;
+import io.landfall.engine.layout.mark.MarkedSheets;
 import io.landfall.engine.layout.secondlook.UnreadValues;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.value.Periods;
@@ -42,7 +42,7 @@ final class FileSample {
     private final String charset;
     private final SampleSize size;
     private final boolean unpivots;
-private final List<Mark> marks;
+    private final List<Mark> marks;
     private final List<Table> tables = new ArrayList<>();
     private final List<Row> firstRows = new ArrayList<>();
     private final List<Question> assumed = new ArrayList<>();
@@ -57,19 +57,22 @@ private final List<Mark> marks;
     private FileSample(
             SourceFile file,
             String charset,
-            SampleSize size, List<Mark> marks, Decisions.Asker asker,
+            SampleSize size,
+            List<Mark> marks,
+            Decisions.Asker asker,
             boolean unpivots,
             Optional<FoundTable> like)
             throws IOException {
         this.file = file;
         this.charset = charset;
         this.size = size;
-this.marks = marks;
+        this.marks = marks;
         this.unpivots = unpivots;
         Decisions decisions = new Decisions(Map.of(), question -> {
-            assumed.add(question);
-            return asker.ask(question);
-        }).marked(marks);
+                    assumed.add(question);
+                    return asker.ask(question);
+                })
+                .marked(marks);
         try (Container container = Container.open(file.original(), ContentLimits.DEFAULT)) {
             int entry = largestTable(container, marks);
             FileFormat format = Formats.recognise(container, entry);
@@ -108,7 +111,8 @@ this.marks = marks;
         return new FileSample(
                 other,
                 charset,
-                size, marks,
+                size,
+                marks,
                 DraftAsker::likeliest,
                 false,
                 Optional.of(found()).filter(table -> assumed.isEmpty() && marks.isEmpty() && table.hasPlainHeader()));

@@ -43,8 +43,8 @@ public final class BookFinder {
     private final ColumnNames names;
     private final Map<String, String> parameters = new HashMap<>();
 
-/** The further blocks of tables that go on to the right. */
-private final Map<Sheet, List<Table>> further = new HashMap<>();
+    /** The further blocks of tables that go on to the right. */
+    private final Map<Sheet, List<Table>> further = new HashMap<>();
 
     /** Finds those of one workbook. */
     public BookFinder(Terms terms) {
@@ -84,7 +84,10 @@ private final Map<Sheet, List<Table>> further = new HashMap<>();
                 tables.remove(sheet);
             }
         }
-        return tables.entrySet().stream().flatMap(each -> Stream.concat(Stream.of(each.getValue()), further.getOrDefault(each.getKey(), List.of()).stream())).toList();
+        return tables.entrySet().stream()
+                .flatMap(each -> Stream.concat(
+                        Stream.of(each.getValue()), further.getOrDefault(each.getKey(), List.of()).stream()))
+                .toList();
     }
 
     /** Asks about each sheet whose title names another unit than that of the contract, or else of the first sheet. */
@@ -126,19 +129,20 @@ private final Map<Sheet, List<Table>> further = new HashMap<>();
                 .matchWithPositions(whole.frame().names(), false);
         CrossTable.match(contract, whole.frame(), known);
         List<SheetHead> blocks = Doubts.of(terms).asks() ? SideBlocks.of(whole) : List.of();
-if (blocks.isEmpty() || IntStream.of(known).skip(blocks.get(0).columns().size()).anyMatch(column -> column >= 0)) {
-return table(entry, sheet, SideTables.settle(whole, field -> known[field] >= 0, decisions));
-}
-decisions.note(Message.of("printed.blocks").with("count", blocks.size()));
-List<Table> tables = new ArrayList<>();
-for (SheetHead block : blocks) {
-tables.add(table(entry, sheet, block));
-}
-further.put(sheet, tables.subList(1, tables.size()));
-return tables.get(0);
-}
+        if (blocks.isEmpty()
+                || IntStream.of(known).skip(blocks.get(0).columns().size()).anyMatch(column -> column >= 0)) {
+            return table(entry, sheet, SideTables.settle(whole, field -> known[field] >= 0, decisions));
+        }
+        decisions.note(Message.of("printed.blocks").with("count", blocks.size()));
+        List<Table> tables = new ArrayList<>();
+        for (SheetHead block : blocks) {
+            tables.add(table(entry, sheet, block));
+        }
+        further.put(sheet, tables.subList(1, tables.size()));
+        return tables.get(0);
+    }
 
-private Table table(int entry, Sheet sheet, SheetHead head) throws IOException {
+    private Table table(int entry, Sheet sheet, SheetHead head) throws IOException {
         TitleParameters.add(parameters, head.parameters(), contract);
         Table table =
                 new TableFinder(new Terms(head.local(contract), decisions, terms.declared())).ofSheet(entry, head);
@@ -155,13 +159,14 @@ private Table table(int entry, Sheet sheet, SheetHead head) throws IOException {
     }
 
     /** Where the table of a sheet is, with all that stands beside it. */
-public SheetHead settledHead(Sheet sheet, boolean isHeadless) throws IOException {
-SheetHead whole = SheetHead.of(sheet, contract);
-Optional<Frame> marked = whole.marked(decisions).flatMap(new DeclaredHead(contract, decisions)::fitted);
-return (marked.isPresent() ? whole.with(marked.get()) : head(whole, isHeadless)).settled(contract.columns().stream().map(Column::position).collect(Collectors.toSet()), decisions);
-}
+    public SheetHead settledHead(Sheet sheet, boolean isHeadless) throws IOException {
+        SheetHead whole = SheetHead.of(sheet, contract);
+        Optional<Frame> marked = whole.marked(decisions).flatMap(new DeclaredHead(contract, decisions)::fitted);
+        return (marked.isPresent() ? whole.with(marked.get()) : head(whole, isHeadless))
+                .settled(contract.columns().stream().map(Column::position).collect(Collectors.toSet()), decisions);
+    }
 
-private void noteMergedAmounts(Sheet sheet, Table table) {
+    private void noteMergedAmounts(Sheet sheet, Table table) {
         int[] columnOfField = table.fields().columnOfField();
         sheet.merges().stream()
                 .filter(merge -> merge.top() >= table.lines().body()

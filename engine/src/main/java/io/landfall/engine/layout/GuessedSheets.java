@@ -1,8 +1,8 @@
 package io.landfall.engine.layout;
 
+import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.mark.MarkedHeader;
 import io.landfall.engine.layout.mark.MarkedSheets;
-import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.layout.row.RowShape;
@@ -33,20 +33,19 @@ public final class GuessedSheets {
 
     /** The sheets in their order; there is at least one. */
     public static List<Sheet> of(Book book, Decisions decisions) throws IOException {
-MarkedSheets<Sheet> marked = MarkedSheets.of(book, decisions);
-List<Sheet> allowed = marked.allowed(SheetChoice.visible(book));
-List<Sheet> withHeader = new ArrayList<>();
-for (Sheet sheet : allowed) {
-MarkedHeader.find(MarkedSheets.grid(sheet), decisions.marks()).ifPresent(any -> withHeader.add(sheet));
-}
-return marked.with(alike(withHeader.isEmpty() ? allowed : withHeader, decisions));
-}
+        MarkedSheets<Sheet> marked = MarkedSheets.of(book, decisions);
+        List<Sheet> allowed = marked.allowed(SheetChoice.visible(book));
+        List<Sheet> withHeader = new ArrayList<>();
+        for (Sheet sheet : allowed) {
+            MarkedHeader.find(MarkedSheets.grid(sheet), decisions.marks()).ifPresent(any -> withHeader.add(sheet));
+        }
+        return marked.with(alike(withHeader.isEmpty() ? allowed : withHeader, decisions));
+    }
 
-private static List<Sheet> alike(List<Sheet> sheets, Decisions decisions) throws IOException {
+    private static List<Sheet> alike(List<Sheet> sheets, Decisions decisions) throws IOException {
         List<Shape> shapes = new ArrayList<>();
         for (Sheet sheet : sheets) {
-            Frame frame = SheetHead.guess(sheet, decisions.provisional())
-                    .frame();
+            Frame frame = SheetHead.guess(sheet, decisions.provisional()).frame();
             RowShape shape = frame.shape();
             shapes.add(new Shape(
                     sheet,
@@ -77,9 +76,9 @@ private static List<Sheet> alike(List<Sheet> sheets, Decisions decisions) throws
     }
 
     /** The first table of a sheet: one block, or several side by side. */
-public static List<SheetHead> blocks(Sheet sheet, Decisions decisions) throws IOException {
+    public static List<SheetHead> blocks(Sheet sheet, Decisions decisions) throws IOException {
         SheetHead whole = SheetHead.guess(sheet, decisions).settled(Set.of(), decisions);
-List<SheetHead> blocks = SideBlocks.of(whole);
-return blocks.isEmpty() ? List.of(SideTables.settle(whole, field -> false, decisions)) : blocks;
+        List<SheetHead> blocks = SideBlocks.of(whole);
+        return blocks.isEmpty() ? List.of(SideTables.settle(whole, field -> false, decisions)) : blocks;
     }
 }

@@ -80,6 +80,15 @@ class PrintedTablesTest {
         assertThat(read.notes()).anyMatch(note -> note.contains("it agrees"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Перенос розетки,1,500\nПеренос лампы,1,500\n", "Sheet 3,1,ask\nSheet 4,,ask\n"})
+    void itemsWithTheWordsOfAPageBreakAreRows(String items) throws IOException {
+        Reading read = Reading.of(
+                SecondLookTest.SERIES, "name,pieces,amount\na,2,31\n" + items + "b,7,12\n\nSource: our list\n");
+
+        assertThat(read.trial().rows()).isEqualTo(4);
+    }
+
     @Test
     void aTransferAtTheEndOfAPageIsARow() throws IOException {
         List<List<String>> lines = statement("Seite #", "Übertrag", "Übertrag");

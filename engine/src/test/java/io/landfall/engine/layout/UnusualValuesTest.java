@@ -151,6 +151,12 @@ class UnusualValuesTest {
     }
 
     @Test
+    void aFirstRowInOrderIsNoHeader() throws IOException {
+        assertThat(rows(",low,mid,high\na,1,2,3\nb,1.5,2.5,3.5\nc,0.5,1.5,4.5\n"))
+                .hasSize(3);
+    }
+
+    @Test
     void aListOfNamesRaisesNothing() throws IOException {
         assertThat(rows("name,house,phone\nAsh,12,0301\nElm,7a,0302\nOak,31,0303\nYew,4,0304\n"))
                 .hasSize(4);
@@ -161,6 +167,7 @@ class UnusualValuesTest {
             strings = {
                 "Date,0.5,1.5,15/2025-06-01,18.2,16.9,7.1/2025-06-02,18.8,17.3,7.2/2025-06-03,19.1,17.4,7.4",
                 "Lake,North,buoy,two//Time,0,2,5,10,20/2025-06-01,18,16,9,7,5/2025-06-02,19,17,9,7,5/2025-06-03,19,18,9,8,5",
+                "Device,NIR,Mode,abs//Sample,900,902,904/a,0.3,0.1,0.5/b,0.4,0.2,0.3/c,0.9,0.1,0.2",
                 "Sample,400,450,520/a,0.11,0.25,0.31/b,0.12,0.22,0.47/c,0.09,0.18,0.52",
                 ",400.5,401.0,401.5,402.0/a,0.11,0.25,0.31,0.4/b,0.12,0.22,0.47,0.5/c,0.09,0.18,0.52,0.6"
             })

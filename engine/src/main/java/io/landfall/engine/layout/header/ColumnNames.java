@@ -33,7 +33,7 @@ public final class ColumnNames {
 
     private static final Pattern NUMBER = Pattern.compile("-?(?:0|[1-9]\\d*)(?:[.,]\\d{1,3})?");
 
-private final DatasetContract contract;
+    private final DatasetContract contract;
     private final UnaryOperator<String> renaming;
     private final Map<String, List<Integer>> declared = new HashMap<>();
     private final Map<String, List<Integer>> normalised = new HashMap<>();
@@ -60,11 +60,13 @@ private final DatasetContract contract;
     }
 
     /** The depths 1.5, 15 and -15 differ only in punctuation. */
-private String key(String name) {
-return Growth.isAllowedBy(contract) && NUMBER.matcher(name).matches() ? name.replace(',', '.') : HeaderKey.of(name);
-}
+    private String key(String name) {
+        return Growth.isAllowedBy(contract) && NUMBER.matcher(name).matches()
+                ? name.replace(',', '.')
+                : HeaderKey.of(name);
+    }
 
-private static void add(Map<String, List<Integer>> names, String name, int column) {
+    private static void add(Map<String, List<Integer>> names, String name, int column) {
         names.computeIfAbsent(name, any -> new ArrayList<>()).add(column);
     }
 

@@ -61,9 +61,7 @@ public final class GuessedHeader {
                 && (bottom < 0 || rows.get(bottom).filled() < rows.get(data).filled())) {
             return stacked(data);
         }
-        if (data - 1 > bottom
-                && NumberedHeader.namesAColumn(rows.get(data - 1), shape)
-                && !UnitRows.isNumbering(rows.get(data - 1))) {
+        if (data - 1 > bottom && NumberedHeader.isScale(rows, data - 1, shape)) {
             return stacked(data - 1);
         }
         if (bottom >= 0) {
@@ -78,9 +76,9 @@ public final class GuessedHeader {
                     : Frame.of(rows, data - 1, data - 1);
         }
         if (data > 0 && namesFirstFields(rows.get(data - 1))) {
-return Frame.of(rows, data - 1, data);
-}
-if (NumberedHeader.isPossible(rows, data, shape) && asks(data, true)) {
+            return Frame.of(rows, data - 1, data);
+        }
+        if (NumberedHeader.isPossible(rows, data, shape) && asks(data, true)) {
             return stacked(data);
         }
         while (data > 0
@@ -130,17 +128,22 @@ if (NumberedHeader.isPossible(rows, data, shape) && asks(data, true)) {
     }
 
     /** Such as the number of observations of each series, with its label above the times. */
-private boolean describesColumns(Row row) {
-return shape.kinds().get(0) == CellKind.TIME && CellKind.of(row, 0) == CellKind.TEXT && row.text(0).chars().noneMatch(Character::isDigit);
-}
+    private boolean describesColumns(Row row) {
+        return shape.kinds().get(0) == CellKind.TIME
+                && CellKind.of(row, 0) == CellKind.TEXT
+                && row.text(0).chars().noneMatch(Character::isDigit);
+    }
 
-/** Whether a line has only words, for more than half of the fields. */
-private boolean namesFirstFields(Row row) {
-return row.filled() == row.size() && 2 * row.size() > shape.width() && shape.fit(row).bad() > 2 && !isLabelled(row)
-&& row.texts().stream().noneMatch(text -> CellKind.of(text).isTyped());
-}
+    /** Whether a line has only words, for more than half of the fields. */
+    private boolean namesFirstFields(Row row) {
+        return row.filled() == row.size()
+                && 2 * row.size() > shape.width()
+                && shape.fit(row).bad() > 2
+                && !isLabelled(row)
+                && row.texts().stream().noneMatch(text -> CellKind.of(text).isTyped());
+    }
 
-private boolean isRepetition(int at) {
+    private boolean isRepetition(int at) {
         return rows.subList(0, at).stream()
                 .anyMatch(row -> row.cells().equals(rows.get(at).cells()));
     }

@@ -1,8 +1,10 @@
 package io.landfall.engine.layout.header;
 
 import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.layout.row.UnitRows;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.engine.value.WrittenNumber;
@@ -35,49 +37,73 @@ final class NumberedHeader {
         if (isUnusual(rows, at, shape, each -> each.stream().allMatch(NumberedHeader::isYear))) {
             return true;
         }
-        return namesAColumn(rows.get(at), shape)
-                || (isPossible(rows, at, shape)
+        return isScale(rows, at, shape)
+                || (isOrderedAlone(rows, at, shape)
                         && shape.kinds().get(0) != CellKind.TIME
                         && CellKind.of(rows.get(at).text(0)) != CellKind.NUMBER
                         && (isUnusual(rows, at, shape, each -> each.stream().allMatch(number -> number.scale() == 0))
-                                || numbers.size() >= MANY
                                 || (numbers.size() > 3 && steps(numbers).size() == 1)));
     }
 
-    /** Whether a row has a word above a column of times, and numbers in order, as the depths of a profile are. */
-    static boolean namesAColumn(Row row, RowShape shape) {
-        int time = shape.kinds().indexOf(CellKind.TIME);
-        String name = time < 0 ? "" : row.text(time);
-        return Vocabulary.occursIn(Meaning.TIME, name)
-                && !name.endsWith(":")
-                && row.filled() >= shape.used()
-                && isOrdered(numbers(row, shape));
-    }
-
-    /** Whether a row without a time has three numbers or more in order, unlike the rows below. */
-    static boolean isPossible(List<Row> rows, int at, RowShape shape) {
+    /**
+     * Whether a row at the top of a table has depths or wavelengths. The values below may be in order too, so it must name the column
+     * of times, be the only long one in order, or lie far from these values.
+     */
+    static boolean isScale(List<Row> rows, int at, RowShape shape) {
         Row row = rows.get(at);
-        return numbers(row, shape).size() >= 3
-                && row.texts().stream().noneMatch(text -> CellKind.of(text) == CellKind.TIME)
-                && (isUnusual(rows, at, shape, NumberedHeader::isOrdered) || isScale(rows, at, shape));
-    }
-
-    /** The values of a spectrum may be in order too, but they lie far from its wavelengths. */
-    private static boolean isScale(List<Row> rows, int at, RowShape shape) {
-        List<BigDecimal> numbers = numbers(rows.get(at), shape);
+        List<BigDecimal> numbers = numbers(row, shape);
+        boolean isOnTop = at == 0
+                || Frame.lineAfter(rows.get(at - 1)) < row.line()
+                || 2 * rows.get(at - 1).filled() <= row.filled();
+        if (!isOnTop
+                || !isOrdered(numbers)
+                || Totals.labelField(row) >= 0
+                || UnitRows.isNumbering(row)
+                || row.text(0).endsWith(":")
+                || row.filled() < shape.used() - 1) {
+            return false;
+        }
+        int time = shape.kinds().indexOf(CellKind.TIME);
+        if (time >= 0) {
+            return CellKind.of(row, time) == CellKind.TEXT && Vocabulary.occursIn(Meaning.TIME, row.text(time));
+        }
         double least = numbers.stream()
                 .mapToDouble(number -> Math.abs(number.doubleValue()))
                 .min()
                 .orElse(0);
-        return isOrdered(numbers)
-                && Totals.labelField(rows.get(at)) < 0
-                && (isUnusual(rows, at, shape, each -> each.stream().allMatch(number -> number.scale() == 0))
+        return numbers.size() >= 3
+                && CellKind.of(row, 0) != CellKind.NUMBER
+                && (isUnusual(rows, at, shape, each -> each.size() >= MANY && isOrdered(each))
                         || isUnusual(
                                 rows,
                                 at,
                                 shape,
-                                each -> each.stream()
-                                        .anyMatch(number -> 100 * Math.abs(number.doubleValue()) > least)));
+                                each -> 2
+                                                * each.stream()
+                                                        .filter(number -> 100 * Math.abs(number.doubleValue()) >= least)
+                                                        .count()
+                                        > each.size()));
+    }
+
+    /** Whether a row is in order unlike the rows below, or has integers in order above fractions. */
+    static boolean isPossible(List<Row> rows, int at, RowShape shape) {
+        return isOrderedAlone(rows, at, shape)
+                || (!shape.kinds().contains(CellKind.TIME)
+                        && isUnusual(
+                                rows,
+                                at,
+                                shape,
+                                each -> each.size() >= 3
+                                        && isOrdered(each)
+                                        && each.stream().allMatch(number -> number.scale() == 0)));
+    }
+
+    /** Whether a row without a time has three numbers or more in order, unlike the rows below. */
+    private static boolean isOrderedAlone(List<Row> rows, int at, RowShape shape) {
+        Row row = rows.get(at);
+        return numbers(row, shape).size() >= 3
+                && row.texts().stream().noneMatch(text -> CellKind.of(text) == CellKind.TIME)
+                && isUnusual(rows, at, shape, NumberedHeader::isOrdered);
     }
 
     private static boolean isUnusual(List<Row> rows, int at, RowShape shape, Predicate<List<BigDecimal>> property) {

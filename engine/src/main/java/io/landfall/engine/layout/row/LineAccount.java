@@ -1,6 +1,5 @@
 package io.landfall.engine.layout.row;
 
-import java.util.HashSet;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.LeftOut;
@@ -10,6 +9,7 @@ import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -28,31 +28,30 @@ public final class LineAccount {
     private final Map<Kind, String> examples = new EnumMap<>(Kind.class);
     private final NavigableMap<Long, Long> skipped = new TreeMap<>();
     private final NavigableMap<Long, Long> continued = new TreeMap<>();
-private LeftOut joined = new LeftOut(Kind.FOOTER, 0, List.of());
-private final Map<Kind, Set<Long>> sumsAndGroups = new EnumMap<>(Kind.class);
-private List<String> groups = List.of();
-private Map<String, String> headings = Map.of();
+    private LeftOut joined = new LeftOut(Kind.FOOTER, 0, List.of());
+    private final Map<Kind, Set<Long>> sumsAndGroups = new EnumMap<>(Kind.class);
+    private List<String> groups = List.of();
+    private Map<String, String> headings = Map.of();
 
     /** Leaves a record of the body out. */
-public void skip(Row row, Kind kind) throws UnreadableFileException {
+    public void skip(Row row, Kind kind) throws UnreadableFileException {
         count(row, kind);
-if (kind == Kind.SUBTOTAL || kind == Kind.TOTAL || kind == Kind.GROUP_HEADING) {
-sumsAndGroups.computeIfAbsent(kind, any -> new HashSet<>()).add(row.line());
-}
-extend(skipped, row);
-}
+        if (kind == Kind.SUBTOTAL || kind == Kind.TOTAL || kind == Kind.GROUP_HEADING) {
+            sumsAndGroups.computeIfAbsent(kind, any -> new HashSet<>()).add(row.line());
+        }
+        extend(skipped, row);
+    }
 
-/** Makes a record a part of the row above. The ledger counts it among the remarks. */
-public void join(Row row) throws UnreadableFileException {
-joined = both(joined, new LeftOut(Kind.FOOTER, 1, List.of(row.line())));
-extend(skipped, row);
-extend(continued, row);
-}
+    /** Makes a record a part of the row above. The ledger counts it among the remarks. */
+    public void join(Row row) throws UnreadableFileException {
+        joined = both(joined, new LeftOut(Kind.FOOTER, 1, List.of(row.line())));
+        extend(skipped, row);
+        extend(continued, row);
+    }
 
-private static void extend(NavigableMap<Long, Long> runs, Row row) throws UnreadableFileException {
-Map.Entry<Long, Long> run = runs.floorEntry(row.line());
-runs.put(
-                run != null && run.getValue() == row.line() - 1 ? run.getKey() : Long.valueOf(row.line()), row.line());
+    private static void extend(NavigableMap<Long, Long> runs, Row row) throws UnreadableFileException {
+        Map.Entry<Long, Long> run = runs.floorEntry(row.line());
+        runs.put(run != null && run.getValue() == row.line() - 1 ? run.getKey() : Long.valueOf(row.line()), row.line());
         if (runs.size() > MAX_RUNS) {
             throw new UnreadableFileException(
                     "too-many-remarks", Message.of("reading.many-remarks").with("max", MAX_RUNS));
@@ -66,22 +65,19 @@ runs.put(
 
     public void add(LeftOut lines) {
         if (lines.count() > 0) {
-            kinds.merge(
-                    lines.kind(),
-                    lines,
-                    LineAccount::both);
-}
-}
+            kinds.merge(lines.kind(), lines, LineAccount::both);
+        }
+    }
 
-private static LeftOut both(LeftOut one, LeftOut other) {
-return new LeftOut(
-                            one.kind(),
-                            one.count() + other.count(),
-                            Stream.concat(one.first().stream(), other.first().stream())
-                                    .sorted()
-                                    .limit(LeftOut.MAX_NAMED)
-                                    .toList());
-}
+    private static LeftOut both(LeftOut one, LeftOut other) {
+        return new LeftOut(
+                one.kind(),
+                one.count() + other.count(),
+                Stream.concat(one.first().stream(), other.first().stream())
+                        .sorted()
+                        .limit(LeftOut.MAX_NAMED)
+                        .toList());
+    }
 
     /**
      * Counts what is above the body.
@@ -128,26 +124,29 @@ return new LeftOut(
     }
 
     /** Sets {@link Lines#headings()}. */
-public void headings(Map<String, String> names) {
-headings = names;
-}
+    public void headings(Map<String, String> names) {
+        headings = names;
+    }
 
-/** Whether a line is a total, a subtotal or the heading of a group, as the kind says. */
-public boolean has(long line, Kind kind) {
-return sumsAndGroups.getOrDefault(kind, Set.of()).contains(line);
-}
+    /** Whether a line is a total, a subtotal or the heading of a group, as the kind says. */
+    public boolean has(long line, Kind kind) {
+        return sumsAndGroups.getOrDefault(kind, Set.of()).contains(line);
+    }
 
-public Lines lines(Frame frame) {
+    public Lines lines(Frame frame) {
         Map<Kind, LeftOut> all = new EnumMap<>(kinds);
-if (joined.count() > 0) {
-all.merge(joined.kind(), joined, LineAccount::both);
-}
-return new Lines(
+        if (joined.count() > 0) {
+            all.merge(joined.kind(), joined, LineAccount::both);
+        }
+        return new Lines(
                 frame.header().isEmpty() ? 0 : frame.firstLine(),
                 frame.header().size(),
                 frame.bodyLine(),
                 SkippedLines.notation(skipped),
-                List.copyOf(all.values()), groups, SkippedLines.notation(continued), headings);
+                List.copyOf(all.values()),
+                groups,
+                SkippedLines.notation(continued),
+                headings);
     }
 
     /** A note for each kind, except those that the contract declares. */

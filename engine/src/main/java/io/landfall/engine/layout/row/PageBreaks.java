@@ -142,7 +142,7 @@ public final class PageBreaks {
         }
         Matcher page = NUMBER.matcher(text);
         if (page.find()) {
-            return page.group("count") != null || fit.bad() > 0 ? Role.COUNTED_PAGE : Role.PAGE;
+            return ofPageNumber(row, page.group("count") != null && page.end() == text.length());
         }
         if (Vocabulary.starts(Meaning.CONTINUED, text) && fit.good() == 0) {
             return Role.PAGE;
@@ -155,6 +155,39 @@ public final class PageBreaks {
                         || (Character.isDigit(text.charAt(0)) && Character.isDigit(text.charAt(text.length() - 1)))
                 ? Role.DATA
                 : Role.TEXT;
+    }
+
+    /** In a column of texts, beside other cells, it may name an item. */
+    private Role ofPageNumber(Row row, boolean isCounted) {
+        boolean isMisplaced = IntStream.range(0, shape.width())
+                .anyMatch(field -> shape.kinds().get(field) != CellKind.TEXT && hasPageNumber(row.text(field)));
+        if (isMisplaced || (isCounted && row.filled() == 1)) {
+            return Role.COUNTED_PAGE;
+        }
+        return shape.fit(row).good() > 0
+                        && !NUMBER.matcher(text(row)).matches()
+                        && !titles.contains(Vocabulary.wordsOf(text(row)))
+                ? Role.DATA
+                : Role.PAGE;
+    }
+
+    /** Whether a line has only the usual words for a carried sum. The name of a service may begin with one of them. */
+    private static boolean isPlainCarry(Seen seen) {
+        String words = Vocabulary.wordsOf(text(seen.row()));
+        return seen.role() == Role.CARRIED
+                && (Totals.labelField(seen.row()) >= 0
+                        || hasPageNumber(text(seen.row()))
+                        || Vocabulary.of(Meaning.CARRIED).stream()
+                                .anyMatch(phrase ->
+                                        phrase.equals(words) || (phrase.contains(" ") && words.contains(phrase))));
+    }
+
+    /** Whether another line of a page break has the same numbers. */
+    private boolean hasTwin(Seen seen, List<Seen> lines) {
+        return lines.stream()
+                .anyMatch(other -> other.row().line() != seen.row().line()
+                        && (other.role() == Role.CARRIED || other.role() == Role.TOTAL)
+                        && shape.numbers(other.row()).equals(shape.numbers(seen.row())));
     }
 
     /** In several languages the word also names a transfer, which has a date. */
@@ -181,12 +214,9 @@ public final class PageBreaks {
                         seen.row().size() > 0 && seen.row().cells().get(0).startsWith("\f"))) {
             signs.add(Role.PAGE);
         }
-        List<Map<Integer, String>> carried = run.stream()
-                .filter(seen -> seen.role() == Role.CARRIED)
-                .map(seen -> Map.copyOf(shape.numbers(seen.row())))
-                .toList();
+
         return signs.contains(Role.COUNTED_PAGE)
-                || (carried.size() == 2 && carried.get(0).equals(carried.get(1)))
+                || run.stream().anyMatch(seen -> isPlainCarry(seen) && hasTwin(seen, run))
                 || (signs.size() > 1 && (signs.contains(Role.PAGE) || signs.contains(Role.CARRIED)));
     }
 
@@ -204,7 +234,9 @@ public final class PageBreaks {
                 // A text at either end may belong to a row, or name a group.
                 boolean isOfPage = at >= signs.getMin()
                         || (uses.getOrDefault(text(seen.row()), 0L) > 1 && !Remarks.couldBeData(seen.row(), shape));
-                if (isOfPage && seen.role() != Role.TOTAL) {
+                if (isOfPage
+                        && seen.role() != Role.TOTAL
+                        && (seen.role() != Role.CARRIED || isPlainCarry(seen) || hasTwin(seen, lines))) {
                     found.add(new Found(seen.row(), kind(seen)));
                 }
             }
