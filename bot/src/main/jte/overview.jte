@@ -67,6 +67,7 @@
   @endif
   @template.needs(texts = texts, contract = contract, shown = shown, needs = needs)
   @if(shown.isPresent() && !shown.get().grid().periods().isEmpty())
+    @if(!shown.get().totals().summed().lines().isEmpty())@template.formLines(texts = texts, table = shown.get())@endif
     @template.totals(texts = texts, table = shown.get())
   @endif
   @if(contract.senders().all().isEmpty() && contract.arrival().source().isEmpty())

@@ -34,6 +34,7 @@
 
     <h2 id="totals">${texts.get("editor.totals")}</h2>
     @template.editor.sums(texts, form)
+    @template.editor.fixedForm(texts, form)
     <div class="fields card">
       <label>${form.label(Attribute.CATEGORY)}<select data-set="category">@template.editor.options(form.columnsOf("string|integer"), form.text("", Attribute.CATEGORY))</select></label>
       <label>${form.label(Attribute.REPORT_LANGUAGE)}<select data-set="report-language">@template.editor.options(form.choices("editor.usual-language", "en", "ru"), form.text("", Attribute.REPORT_LANGUAGE))</select></label>

@@ -23,6 +23,7 @@
   <details class="column" id="totals"><summary>${form.label(Attribute.SUMS)}: <b><bdi>${form.titles(contract.overview().sums())}</bdi></b></summary>
     @template.editor.sums(texts, form)
   </details>
+  @template.editor.fixedForm(texts, form)
   <section id="preview" tabindex="-1" hidden><p class="message" role="status"></p></section>
   <p class="actions" id="unsaved" hidden>
     <button class="main" id="save">${texts.get("proposal.apply")}</button>

@@ -208,6 +208,37 @@ class OneTotalTest {
         }
     }
 
+    @Test
+    void addsAFormLineByLine() throws Exception {
+        forms();
+
+        assertThat(overview()).contains("Wages 50 20 30 – Costs 500 200 300 – Staff 11 5 6 – Share – 2 3 –");
+        assertThat(totals("")).contains("Total 3 60");
+        assertThat(totals("&unit=in-Staff")).contains("January 2026 1 4 February 2026 2 11 Total 2 11");
+    }
+
+    @Test
+    @Tag("long")
+    void aFormFitsEveryScreen() throws Exception {
+        forms();
+        overview();
+        try (Browser browser = Browser.start(folder.resolve("browser"), false)) {
+            browser.driver().get(offices.address(Offices.PAGE + "/overview"));
+            browser.await("#by-line");
+            assertThat(PageFit.problems(browser, "form")).isEmpty();
+            browser.driver().get(offices.address(Offices.PAGE + "/edit"));
+            browser.driver().executeScript("arguments[0].open = true", browser.await("#fixed-form"));
+            assertThat(PageFit.problems(browser, "form-editor")).isEmpty();
+        }
+    }
+
+    private void forms() throws Exception {
+        start("additions", "", "  - {property: landfall.fixedForm, value: {by: [item], lines: [Wages, Costs, Staff, Share], last: [Staff], unsummed: [Share]}}\n");
+        store("North", "2026-01-31T12:00", "", "('Wages', 10, 1), ('Costs', 100, 1), ('Staff', 4, 1), ('Share', 1, 1)");
+        store("North", "2026-02-28T12:00", "", "('Wages', 20, 1), ('Costs', 200, 1), ('Staff', 5, 1), ('Share', 2, 1)");
+        store("South", "2026-02-28T12:00", "", "('wages:', 30, 1), ('Costs', 300, 1), ('Staff', 6, 1), ('Share', 3, 1)");
+    }
+
     private void snapshots(String overview) throws Exception {
         start("snapshots", overview);
         store("North", "2026-01-27T12:00", "", "('Tea', 50, 1)");
@@ -217,10 +248,10 @@ class OneTotalTest {
         offices.sql("update landfall.climate_daily set booked = null");
     }
 
-    private void start(String series, String overview) throws Exception {
+    private void start(String series, String overview, String... more) throws Exception {
         offices = new Offices(
                 folder,
-                CONTRACT.formatted(overview)
+                CONTRACT.formatted(overview) + String.join("", more)
                         + (series.isEmpty() ? "" : "  - {property: landfall.series, value: " + series + "}\n"));
         history = offices.lone.job.history(Offices.DATASET);
         offices.sql(

@@ -11,6 +11,7 @@ import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
+import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -74,6 +75,18 @@ public record OverviewTable(
     /** The address of the newer periods, if there are any. */
     public Optional<String> newer() {
         return skipped > 0 ? Optional.of(address(Math.max(0, skipped - MAX_PERIODS))) : Optional.empty();
+    }
+
+    /** The periods that have rows, the newest first. */
+    public List<LocalDate> filledPeriods() {
+        return periods().stream().filter(period -> totals.cells().keySet().stream().anyMatch(key -> key.period().equals(period))).toList();
+    }
+
+    /** One line of a form in a period, for a sender or all; empty if it has no value there. */
+    public Optional<BigDecimal> line(String line, Optional<String> sender, LocalDate period) {
+        return Optional.of(totals.total(line, sender, Optional.of(period)))
+                .filter(total -> total.rows() > 0)
+                .flatMap(totals.summed()::figure);
     }
 
     private String address(int from) {

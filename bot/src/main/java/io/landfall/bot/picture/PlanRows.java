@@ -44,7 +44,7 @@ final class PlanRows implements PlanTotals.Terms {
         for (String column : columns) {
             Measure measure = rules.measure(column);
             List<Map.Entry<String, BigDecimal>> sums = rows.table().sumsByUnit(measure, this.condition);
-            units.add(UnitTotals.of(sums));
+            units.add(rules.units(sums));
             if (sums.size() > UnitTotals.MAX_UNITS && rules.declaresUnits(measure)) {
                 withoutTotal.add(column);
             }
@@ -83,12 +83,28 @@ final class PlanRows implements PlanTotals.Terms {
                     ", %2$s AS value%1$s, %3$s AS factor%1$s, %4$s AS unit_no%1$s".formatted(i, value, weight, unit));
             derived.append(
                     (", value# * factor# AS weighted#, CASE WHEN value# IS NOT NULL THEN factor# END AS weight#, "
-                                    + (measure.summary() == Measure.Summary.LAST ? REPLACED_ON : "NULL::date")
+                                    + replacedOn(measure, units.get(i))
                                     + " AS replaced_on#")
                             .replace("#", Integer.toString(i)));
         }
         return "(SELECT *%s FROM (SELECT %s FROM %s WHERE %s) AS chosen) AS numbers"
                 .formatted(derived, read, rows.table().name(), condition);
+    }
+
+    /** Lines of a form may have rules of their own. */
+    private String replacedOn(Measure measure, UnitTotals found) {
+        StringBuilder cases = new StringBuilder();
+        for (int i = 0; rules.form().isPresent() && i < found.parts().size(); i++) {
+            String line = found.parts().get(i).spellings().get(0);
+            String when = " WHEN " + (found.isMixed() ? i + 1 : 0) + " THEN ";
+            if (rules.neverAdds(line)) {
+                cases.append(when + "DATE '" + PlanTotals.NEVER_LAST + "'");
+            } else if (rules.takesLast(measure, line) && !rules.takesLast(measure)) {
+                cases.append(when + REPLACED_ON);
+            }
+        }
+        String usual = measure.summary() == Measure.Summary.LAST ? REPLACED_ON : "NULL::date";
+        return cases.isEmpty() ? usual : "CASE unit_no#" + cases + " ELSE " + usual + " END";
     }
 
     /** Today's name of each sender, and the number of each unit by its spellings. */

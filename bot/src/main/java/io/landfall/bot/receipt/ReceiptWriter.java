@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 
 /** Writes receipts. One says nothing about any other file: a file that looks unusual beside others is simply stored. */
 public final class ReceiptWriter {
+    private static final int MAX_LINES = 10;
+
     private final Datasets datasets;
     private final KeptFileTotals totals;
 
@@ -108,6 +110,13 @@ public final class ReceiptWriter {
             lines.add(new Receipt.Line(texts.get("receipt.period"), period));
         }
         UnaryOperator<String> titles = datasets.columnTitles(file.file().dataset());
+        if (!sums.sums().isEmpty() && datasets.contract(file.file().dataset()).flatMap(contract -> TotalRules.of(contract).form()).isPresent()) {
+            String column = sums.sums().get(0).getKey();
+            sums.units().getOrDefault(column, UnitTotals.NONE).parts().stream()
+                    .limit(MAX_LINES)
+                    .forEach(line -> lines.add(new Receipt.Line(texts.said(line.unit()) + " (" + titles.apply(column) + ")", texts.number(line.total()))));
+            return lines;
+        }
         sums.sums()
                 .forEach(sum -> lines.add(new Receipt.Line(
                         label(file, sum.getKey(), titles.apply(sum.getKey()), texts),

@@ -69,7 +69,7 @@ public final class RowTotals {
                 : Optional.empty();
         this.measure = refusal.isPresent() ? Measure.ROWS : wanted;
         this.units =
-                Optional.of(UnitTotals.of(sums)).filter(UnitTotals::isMixed).orElse(UnitTotals.NONE);
+                Optional.of(rules.units(sums)).filter(found -> found.isMixed() || rules.form().isPresent()).orElse(UnitTotals.NONE);
         units.parts()
                 .forEach(part -> part.spellings()
                         .forEach(spelling ->
@@ -103,14 +103,15 @@ public final class RowTotals {
         return table.queries()
                 .rows(
                         GROUPS.formatted(aggregates(), chosen(label, further)),
-                        row -> Map.entry(row.getString("label"), Total.plain(measure, part(row))),
+                        row -> Map.entry(row.getString("label"), table.rules().neverAdds(unit) ? table.rules().total(measure, unit, "", part(row)) : Total.plain(measure, part(row))),
                         spellings,
                         limit);
     }
 
     /** The condition that leaves out the rows of some cells that their total does not count. */
     public String counting(List<Cell> cells) {
-        if (!table.rules().takesLast(measure)) {
+        String unit = cells.isEmpty() ? "" : cells.get(0).unit();
+ if (!table.rules().takesLast(measure, unit) || table.rules().neverAdds(unit)) {
             return "true";
         }
         Total all = Cell.total(cells);
@@ -129,7 +130,7 @@ public final class RowTotals {
         return "SELECT _file, %s AS t, %s AS unit, %s AS n, %s AS w, coalesce(%s, '') AS label FROM %s WHERE %s AND %s"
                 .formatted(
                         time.orElse("NULL::timestamp"),
-                        table.unit(measure).filter(any -> units.isMixed()).orElse("''::text"),
+                        table.unit(measure).filter(any -> !units.parts().isEmpty()).orElse("''::text"),
                         table.number(measure.column()).orElse("1"),
                         measure.weight().flatMap(table::number).orElse("0"),
                         label,
@@ -169,6 +170,6 @@ public final class RowTotals {
                 unitBySpelling.getOrDefault(row.getString("unit"), row.getString("unit")),
                 row.getLong("all_rows"),
                 row.getObject("total") != null,
-                table.rules().total(measure, sender, part(row)));
+                table.rules().total(measure, row.getString("unit"), sender, part(row)));
     }
 }

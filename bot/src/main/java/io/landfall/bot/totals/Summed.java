@@ -26,6 +26,7 @@ public final class Summed {
     private final List<Cell> cells;
     private final int digits;
     private final UnitTotals units;
+    private final UnitTotals found;
 
     /** {@code refusal} says why rows are counted in the place of the number that was asked for. */
     Summed(TotalRules rules, Measure measure, UnitTotals found, Optional<Message> refusal, List<Cell> cells) {
@@ -33,6 +34,7 @@ public final class Summed {
         this.measure = measure;
         this.refusal = refusal;
         this.cells = cells;
+        this.found = found;
         this.digits = measure.summary() == Measure.Summary.MEAN
                 ? rules.digitsOfMean(measure)
                 : cells.stream()
@@ -77,6 +79,11 @@ public final class Summed {
         return units;
     }
 
+    /** The lines of a form that have values, in its order, also those without a total. */
+    public List<String> lines() {
+        return found.parts().stream().filter(any -> rules.form().isPresent()).map(part -> part.spellings().get(0)).toList();
+    }
+
     /** The unit that was asked for if the rows have it, or else the largest. */
     public String unit(Optional<String> asked) {
         List<String> all =
@@ -114,7 +121,9 @@ public final class Summed {
         if (rules.isSnapshots()) {
             hints.add(Message.of("totals.snapshots"));
         }
-        if (units.isMixed()) {
+        if (rules.form().isPresent()) {
+ hints.add(Message.of("lines.hint"));
+ } else if (units.isMixed()) {
             List<Message> each = new ArrayList<>();
             units.parts().stream()
                     .limit(MAX_LISTED_UNITS)

@@ -61,12 +61,20 @@
     all("[data-about]", relation).forEach((hint) => { hint.hidden = hint.dataset.about !== kind; });
   }
 
+  function fixedForm(card) {
+    const by = all(":checked", card).map((box) => box.value);
+    const lists = Object.entries(members(card)).map(([name, text]) => [name, split(text, "\n")]);
+    return by.length ? { by, ...Object.fromEntries(lists) } : "";
+  }
+
   function valueOf(element) {
     switch (element.dataset.set) {
       case "senders":
         return all("[data-sender]", element).map(sender);
       case "series":
         return series();
+      case "fixed-form":
+        return fixedForm(element);
       case "expected":
         return members(element).every && members(element);
       case "replacements":

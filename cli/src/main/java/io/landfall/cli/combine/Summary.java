@@ -3,7 +3,9 @@ package io.landfall.cli.combine;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.deployer.terminal.Terminal;
@@ -13,6 +15,7 @@ import io.landfall.publish.table.RowsWorkbook;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -89,18 +92,23 @@ final class Summary {
 
     private void printTotals(Table table) {
         DatasetContract contract = table.contract();
+        boolean isForm = TotalRules.of(contract).form().isPresent();
         long columns = table.columns().stream()
                 .filter(column -> !column.name().startsWith("_"))
                 .count();
         terminal.say(terminal.strong(Terminal.plain(contract.title())) + ": " + count(table.rows(), "row") + " and "
                 + count(columns, "column") + " from " + count(table.files(), "file"));
-        contract.series().ifPresent(series -> terminal.say(relation(series)));
+        contract.series().ifPresent(series -> terminal.say(isForm ? "The files are a fixed form, so each line has its own total." : relation(series)));
         List<String> senders = contract.senders().names();
         if (senders.size() > 1) {
             terminal.say("The totals add up " + count(senders.size(), "sender") + ": "
                     + Terminal.plain(Phrases.first(senders, MAX_REMARKS).english()) + ".");
         }
         terminal.say("");
+        if (isForm && !table.figures().isEmpty()) {
+            table.months().keySet().forEach(month -> printLines(table, month));
+            return;
+        }
         boolean isDated = table.months().keySet().stream().anyMatch(month -> !month.isEmpty());
         List<String> months = isDated ? List.copyOf(table.months().keySet()) : List.of();
         List<List<String>> cells = new ArrayList<>();
@@ -117,6 +125,29 @@ final class Summary {
             terminal.say(terminal.dim("  --json has " + count(table.figures().size() - MAX_FIGURES, "more total")));
         }
         terminal.say("");
+    }
+
+    private void printLines(Table table, String month) {
+        List<String> lines = TotalRules.of(table.contract()).form().orElseThrow()
+                .inOrder(table.figures().stream().map(Figure::unit).toList()).stream()
+                .map(line -> line.get(0))
+                .toList();
+        List<List<String>> cells = new ArrayList<>();
+        cells.add(column(month, lines.stream().map(line -> UntrustedText.line(line, 2 * MAX_TITLE_LENGTH)), ""));
+        for (Measure measure : TotalRules.of(table.contract()).measures()) {
+            Map<String, String> totals = new HashMap<>();
+            for (Figure figure : table.figures()) {
+                BigDecimal total = figure.months().get(month);
+                if (figure.measure().equals(measure) && total != null) {
+                    totals.put(FixedForm.key(figure.unit()), number(total, total.stripTrailingZeros().scale()));
+                }
+            }
+            cells.add(column(
+                    UntrustedText.line(table.contract().titleOf(measure.column()), MAX_TITLE_LENGTH),
+                    lines.stream().map(line -> totals.getOrDefault(FixedForm.key(line), "–")),
+                    ""));
+        }
+        printAligned(cells);
     }
 
     private static String relation(SeriesRules series) {

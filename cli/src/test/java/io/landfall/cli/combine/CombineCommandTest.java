@@ -483,6 +483,59 @@ class CombineCommandTest {
         assertThat(parquet("all.parquet")).containsExactly("1|2026-03-01|=1+1|-10.00|=a.csv|2");
     }
 
+    private void form(String name, String depot, String month, int wages) throws IOException {
+        file(name, """
+                Depot: %s
+                Period: %s 2026
+
+                Indicator;Line code;This month;Year to date
+                Wages;10;%d;%d
+                Fuel;20;400;900
+                Total;30;%d;%d
+                Average wage;40;7;8
+                """.formatted(depot, month, wages, 2 * wages, wages + 400, 2 * wages + 900));
+    }
+
+    @Test
+    void formsAreAddedLineByLineAndACorrectedOneReplacesTheFirst() throws IOException {
+        form("a.csv", "East", "March", 100);
+        form("b.csv", "West", "March", 100);
+        form("c.csv", "East", "April", 100);
+        form("d.csv", "West", "April", 110);
+        form("e.csv", "West", "April", 130);
+
+        run(0, "in", "--out", "all.csv");
+
+        assertThat(out.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "))
+                .contains(
+                        "2026-03 This month Year to date Wages, 10 200 400 Fuel, 20 800 1,800 Total, 30 1,000 2,200 Average wage, 40 – –",
+                        "2026-04 This month Year to date Wages, 10 230 460");
+    }
+
+    @Test
+    void aFormLearnsItsLinesAndSendersFromItsFiles() throws IOException {
+        form("a.csv", "East", "March", 100);
+        form("b.csv", "West", "March", 110);
+        form("c.csv", "WEST", "March", 130);
+        Files.writeString(root.resolve("sales.odcs.yaml"), CONTRACT.substring(0, CONTRACT.indexOf("      - {")) + """
+                      - {name: Indicator, logicalType: string}
+                      - {name: now, physicalName: This month, logicalType: integer}
+                      - {name: depot, logicalType: string, customProperties: [{property: landfall.fromTitle, value: Depot}]}
+                      - {name: period, logicalType: date, customProperties: [{property: landfall.fromTitle, value: Period}]}
+                customProperties:
+                  - {property: landfall.reading, value: ask}
+                  - {property: landfall.series, value: additions}
+                  - {property: landfall.overview, value: {sums: [now]}}
+                  - {property: landfall.senders, value: [{name: East, column: depot, equalTo: East}]}
+                  - {property: landfall.fixedForm, value: {by: [indicator]}}
+                """);
+
+        run(0, "in", "--out", "all.csv", "--contract", "sales.odcs.yaml");
+
+        assertThat(out.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "))
+                .contains("2 senders: East, West", "Wages 230 Fuel 800 Total 1,030 Average wage –");
+    }
+
     @Test
     void columnsThatSqlDerivesAreWritten() throws IOException {
         file("march.csv", MARCH);

@@ -3,6 +3,7 @@ package io.landfall.contract.dataset;
 import io.landfall.contract.internal.sheet.Mark;
 import com.fasterxml.jackson.core.JsonPointer;
 import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.sender.Senders;
 import io.landfall.contract.source.TopicSource;
 import java.util.HashMap;
@@ -25,7 +26,8 @@ final class ContractParser {
     private static final Set<String> PROPERTIES = Stream.of(
                     Set.of(FORMAT, SHEET, ROWS, CSV, PREPROCESS, REPORT, ContractSqlParser.READS),
                     Set.of(ReadingRulesParser.READING, ReadingRulesParser.OPEN, ReadingRulesParser.UNPIVOT),
-                    Set.of(SendersParser.SENDERS, OverviewColumns.PROPERTY, SeriesRules.PROPERTY),
+                    Set.of(SendersParser.SENDERS, OverviewColumns.PROPERTY,
+            FixedForm.PROPERTY, SeriesRules.PROPERTY),
                     ArrivalRulesParser.PROPERTIES,
                     Set.of(ReadingRulesParser.IGNORED_COLUMNS, ReadingRulesParser.INBOX_NAMES, ReadingRules.TITLE_UNIT, Mark.PROPERTY),
                     FileRulesParser.PROPERTIES)
@@ -96,7 +98,7 @@ final class ContractParser {
                 document, problems, properties.value(SendersParser.SENDERS), columns, reading);
         OverviewColumns overview = new OverviewParser(
                         document, problems, properties.value(OverviewColumns.PROPERTY), columns)
-                .read(arrival.publish().month().or(() -> series.defaultTime(columns)), report, series.isSnapshots());
+                .read(arrival.publish().month().or(() -> series.defaultTime(columns)), report, series.isSnapshots(), properties.value(FixedForm.PROPERTY));
         Optional<SeriesRules> relation =
                 series.read(columns, fileRules, overview.time(), reading.rules().mode());
         if (!problems.none()) {

@@ -1,6 +1,7 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.Summaries;
 import java.util.Collections;
 import java.util.Comparator;
@@ -28,7 +29,7 @@ final class OverviewParser {
     }
 
     /** Unless it is declared, rows are dated by the column of the monthly workbooks, or else by that of the report. */
-    OverviewColumns read(Optional<String> month, Optional<ReportBinding> report, boolean isSnapshots) {
+    OverviewColumns read(Optional<String> month, Optional<ReportBinding> report, boolean isSnapshots, JsonPointer form) {
         List<Column> times = columns.stream()
                 .filter(column ->
                         column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp)
@@ -40,7 +41,8 @@ final class OverviewParser {
         Summaries summaries = new Summaries(
                 list(place.appendProperty("last"), this::number),
                 byNumber("means", weight -> number(weight).orElse("")),
-                byNumber("per", units -> list(units, this::category)));
+                byNumber("per", units -> list(units, this::category)),
+ form(form));
         if (!summaries.last().isEmpty() && time.isEmpty() && !isSnapshots) {
             problems.key(place.appendProperty("last"), "needs a column with dates, which says what is last");
         }
@@ -53,6 +55,16 @@ final class OverviewParser {
                         .toList(),
                 category(place.appendProperty("category")),
                 summaries);
+    }
+
+    private Optional<FixedForm> form(JsonPointer at) {
+        return document.at(at).isMissingNode()
+                ? Optional.empty()
+                : Optional.of(new FixedForm(
+                        list(at.appendProperty("by"), this::category),
+                        list(at.appendProperty("lines"), document::text),
+                        list(at.appendProperty("last"), document::text),
+                        list(at.appendProperty("unsummed"), document::text)));
     }
 
     private Stream<String> sums(List<String> others, boolean isSnapshots) {

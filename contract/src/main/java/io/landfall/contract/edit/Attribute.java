@@ -40,7 +40,9 @@ FROM_GROUP,
     /** The whole list; a proposal is drafted again with it. */
 MARKS,
 /** How files relate. It removes {@link #SAME_KEY} and {@link #DELIVERY}, and each of them removes it. */
-    SERIES;
+    SERIES,
+    /** The columns that name the lines of a fixed form, and these lines. */
+    FIXED_FORM;
 
     /** Its name in commands. */
     @JsonValue

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.dataset.ReportBinding;
+import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.message.Message;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,20 @@ editor.setProperty(root, CSV, csv.without("header"));
 }
 }
 
-void reportLanguage(String language) {
+/** Other columns give the lines other names, so the next file shows them anew. */
+    void fixedForm(Edit edit) {
+        JsonNode before = editor.property(root, FixedForm.PROPERTY);
+        JsonNode value = edit.to().deepCopy();
+        if (value instanceof ObjectNode form) {
+            form.removeIf(ContractEditor::isEmpty);
+            if (before.has("by") && !before.path("by").equals(form.path("by")) && before.path("lines").equals(form.path("lines"))) {
+                form.retain("by");
+            }
+        }
+        editor.setProperty(root, FixedForm.PROPERTY, edit.isUnset() ? "" : value);
+    }
+
+    void reportLanguage(String language) {
         if (editor.property(root, REPORT) instanceof ObjectNode report) {
             ContractEditor.set(report, "language", language);
         } else if (!language.isEmpty()) {
@@ -130,7 +144,8 @@ void reportLanguage(String language) {
                             .valueStream()
                             .map(JsonNode::asText)
                             .anyMatch(name::equals)
-                    || editor.property(root, SENDERS).findValuesAsText("column").contains(name)) {
+                    || editor.property(root, FixedForm.PROPERTY).path("by").valueStream().map(JsonNode::asText).anyMatch(name::equals)
+ || editor.property(root, SENDERS).findValuesAsText("column").contains(name)) {
                 throw new InvalidEditException(Message.of("edit.in-use").with("column", ColumnEdits.title(column)));
             }
         });

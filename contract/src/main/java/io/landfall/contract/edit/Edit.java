@@ -3,6 +3,7 @@ package io.landfall.contract.edit;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
@@ -11,6 +12,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -120,6 +122,9 @@ public record Edit(@JsonSetter(nulls = Nulls.AS_EMPTY) String column, Attribute 
         if (value instanceof ObjectNode series
                 && series.path("dateColumn").asText().equals(from)) {
             series.put("dateColumn", name);
+        }
+        if (value.path("by") instanceof ArrayNode columns) {
+            IntStream.range(0, columns.size()).filter(at -> columns.get(at).asText().equals(from)).forEach(at -> columns.set(at, name));
         }
         value.findParents("column").stream()
                 .filter(sender -> sender.path("column").asText().equals(from))

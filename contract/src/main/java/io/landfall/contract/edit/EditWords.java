@@ -59,6 +59,7 @@ case REPLACEMENTS -> Message.of("edit.label.replacements");
             case KEY -> Message.of("edit.label.key");
             case SAME_KEY -> Message.of("edit.label.same-key");
             case SERIES -> Message.of("series.label");
+            case FIXED_FORM -> Message.of("lines.label");
             case DELIVERY -> Message.of("edit.label.delivery");
             case MONTH -> Message.of("edit.label.month");
             case SUMS -> Message.of("edit.label.sums");
@@ -93,6 +94,7 @@ case REQUIRED, FROM_SENDER -> Message.of("edit.yes");
                 Phrases.first(
                         edit.texts().stream().map(contract.contract()::titleOf).toList(), MAX_NAMED);
             case SERIES -> contract.contract().series().map(SeriesWords::of).orElse(Message.NONE);
+            case FIXED_FORM -> Message.of("lines.by").with("columns", value.path("by").valueStream().map(JsonNode::asText).map(contract.contract()::titleOf).toList());
             case SENDERS -> Phrases.first(value.findValuesAsText("name"), MAX_NAMED);
             case EXPECTED ->
                 Message.of("edit.expected")

@@ -56,6 +56,7 @@ case REPLACEMENTS -> editor.setProperty(editor.column(edit.column()), ColumnEdit
                 case UNUSUAL -> editor.setProperty(editor.root(), DatasetEdits.UNUSUAL, edit.text());
                 case SENDERS -> SenderEdits.apply(edit, editor);
                 case SERIES -> series.set(edit);
+                case FIXED_FORM -> dataset.fixedForm(edit);
                 case EXPECTED -> dataset.expected(edit);
                 case IGNORED_COLUMNS -> editor.setProperty(editor.root(), DatasetEdits.IGNORED, edit.texts());
                 case INBOX_NAMES -> editor.setProperty(editor.root(), DatasetEdits.INBOX_NAMES, edit.texts());

@@ -53,6 +53,11 @@ public final class UnitColumns {
         return currency.filter(any -> isMoney);
     }
 
+    /** Whether a header is that of a column of units. */
+    public static boolean namesUnits(String header) {
+        return UNIT.matcher(SummedHeaders.spaced(header)).find();
+    }
+
     private static boolean isQuantity(Column column) {
         return SummedHeaders.isQuantity(column.title()) || has(column, MEASURED);
     }

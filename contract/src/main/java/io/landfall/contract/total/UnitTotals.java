@@ -32,7 +32,7 @@ public record UnitTotals(List<Part> parts) {
         public Message unit() {
             return spellings.get(0).isBlank()
                     ? Message.of("totals.no-unit")
-                    : Message.text(UntrustedText.line(spellings.get(0), 40));
+                    : Message.text(UntrustedText.line(spellings.get(0), 200));
         }
 
         private Part plus(Part other) {

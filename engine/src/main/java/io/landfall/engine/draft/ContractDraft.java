@@ -17,6 +17,7 @@ import io.landfall.engine.date.FileDates;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.HeaderHistory;
+import io.landfall.engine.layout.title.TitleColumns;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.trial.ContractTrial;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
@@ -77,7 +78,15 @@ return TableDraft.of(List.of(FileSample.read(file, CsvDialect.FIND_CHARSET, Samp
 /** This draft as release 1.1 can read it. */
     public ContractDraft withoutSeries() {
         return edited(editor -> {
-            Edits.apply(List.of(Edit.of("", Attribute.SERIES, Map.of())), editor);
+            List<Edit> edits = new ArrayList<>(List.of(Edit.of("", Attribute.SERIES, Map.of())));
+            if (contract.overview().summaries().form().isPresent()) {
+                // That release would add across the lines.
+                editor.setProperty(editor.root(), "landfall.overview", Map.of("sums", List.of()));
+                edits.add(Edit.of("", Attribute.FIXED_FORM, ""));
+            }
+            TitleColumns.ofSender(contract).ifPresent(column -> edits.add(Edit.of("", Attribute.SENDERS, "")));
+            contract.reading().fromTitle().keySet().forEach(column -> edits.add(Edit.of(column, Attribute.HEADER, "")));
+            Edits.apply(edits, editor);
             editor.removeProperty(editor.root(), ReadingRules.TITLE_UNIT);
             editor.root()
                     .withArray("/schema/0/properties")

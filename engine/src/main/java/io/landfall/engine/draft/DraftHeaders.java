@@ -5,6 +5,7 @@ import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.HeaderHistory;
 import io.landfall.engine.layout.header.HeaderHistory.Match;
 import io.landfall.engine.layout.header.HeaderHistory.Spelling;
+import io.landfall.engine.layout.header.PeriodAbove;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.HeaderKey;
 import java.time.LocalDate;
@@ -73,7 +74,7 @@ final class DraftHeaders {
                         .merge(column.header, 1, Integer::sum)));
     }
 
-    /** Where one sender writes a group above a header and another does not, both get the header without the group. */
+    /** Where one sender writes a group above a header and another does not, both get the header without the group. A period above is dropped, too. */
     static void dropGroups(List<FileSample> files) {
         Set<String> plain = new HashSet<>();
         for (FileSample file : files) {
@@ -83,10 +84,13 @@ final class DraftHeaders {
         }
         for (FileSample file : files) {
             for (FileSample.Table table : file.tables()) {
+ Optional<String> period = PeriodAbove.of(table.found().names(), table.found().ownNames());
                 for (ColumnProfile column : table.columns()) {
                     String own =
                             column.field < 0 ? "" : table.found().ownNames().get(column.field);
-                    if (!own.isEmpty()
+                    if (period.isPresent() && column.header.equals(period.get() + " " + own)) {
+ column.header = own;
+ } else if (!own.isEmpty()
                             && !own.equals(column.header)
                             && plain.contains(HeaderKey.of(own))
                             && !plain.contains(HeaderKey.of(column.header))) {

@@ -17,6 +17,7 @@ import io.landfall.engine.layout.GuessedSheets;
 import io.landfall.engine.layout.SheetHead;
 import io.landfall.engine.layout.TableFinder;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.form.FormHead;
 import io.landfall.engine.layout.header.Delimiters;
 import io.landfall.engine.layout.header.TextHead;
 import io.landfall.engine.layout.header.TitleParameters;
@@ -47,6 +48,7 @@ import java.util.stream.IntStream;
  * @param positions for each field of a sheet the number of its column, from 1; otherwise empty
  * @param sheet its name; empty outside of workbooks
  * @param titles what the lines above the header say
+ * @param form present if it is a fixed form
  */
 record FoundTable(
         FileFormat format,
@@ -57,7 +59,7 @@ record FoundTable(
         List<String> units,
         List<Integer> positions,
         String sheet,
-        Map<String, String> titles) {
+        Map<String, String> titles, Optional<FormHead> form) {
     private static final int MAX_SKIPPED = 1_000;
     private static final Excerpt NO_END = new Excerpt(List.of(), List.of(), true, 0);
 
@@ -186,8 +188,7 @@ return new Opened(table, TableFinder.without(body, lines), read, lines.groups().
                 frame.ownNames(),
                 IntStream.range(0, frame.names().size()).mapToObj(frame::unit).toList(),
                 positions,
-                sheet,
-                titles);
+                sheet, titles, FormHead.of(frame));
     }
 
     private static Opened records(Container container, int entry, RecordSource source, SampleSize size)
@@ -208,10 +209,8 @@ return new Opened(table, TableFinder.without(body, lines), read, lines.groups().
                 names,
                 names,
                 Collections.nCopies(names.size(), ""),
-                List.of(),
-                "",
-                Map.of());
-        Grid rows = new RecordGrid(() -> Formats.open(cells, container, source.format(), place));
+                List.of(), "", Map.of(), Optional.empty());
+ Grid rows = new RecordGrid(() -> Formats.open(cells, container, source.format(), place));
         Excerpt read = size.isAll() || names.isEmpty() ? NO_END : Excerpt.of(rows, size.bytes(), false);
         return new Opened(table, size.isAll() ? rows : read.grid(), read, 0, source.quoted());
     }

@@ -76,7 +76,8 @@ final class TableDraft {
         boolean isRecording = plain.report()
                 .filter(report -> report.form().startsWith("recording"))
                 .isPresent();
-        String whole = files.size() == 1 || isRecording ? yaml : withRelations(yaml, plain, seen, questions);
+        Optional<String> form = DraftForm.of(yaml, plain, seen, columns);
+ String whole = form.isPresent() ? form.get() : files.size() == 1 || isRecording ? yaml : withRelations(yaml, plain, seen, questions);
         return new ContractDraft(whole, ContractDraft.read(whole), List.of(), List.of(), columns.heads(seen));
     }
 

@@ -72,7 +72,7 @@ public final class TitleEdits {
         }
         edits.add(Edit.of(name, Attribute.FROM_TITLE, place.written()));
         if (role == Role.SENDER) {
-            edits.add(senders(now, name, values));
+            edits.add(TitleColumns.senders(now, name, values));
         } else if (role == Role.DATE && contract.series().isPresent()) {
             JsonNode declared = now.of(Attribute.SERIES).to();
             ObjectNode series = declared instanceof ObjectNode options
@@ -115,19 +115,5 @@ public final class TitleEdits {
                 .filter(header -> contract.columns().stream().map(Column::source).noneMatch(header::equalsIgnoreCase))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static Edit senders(Attributes now, String column, List<String> names) {
-        ArrayNode senders = Json.mapper().createArrayNode();
-        now.of(Attribute.SENDERS).to().forEach(sender -> senders.add(sender.<JsonNode>deepCopy()));
-        for (String name : names) {
-            ObjectNode sender = senders.valueStream()
-                    .filter(each -> Stream.of("name", "equalTo").map(key -> HeaderKey.of(each.path(key).asText())).anyMatch(HeaderKey.of(name)::equals))
-                    .map(ObjectNode.class::cast)
-                    .findFirst()
-                    .orElseGet(() -> senders.addObject().put("name", name));
-            sender.put("column", column).put("equalTo", name).remove("startsWith");
-        }
-        return Edit.of("", Attribute.SENDERS, senders);
     }
 }

@@ -95,7 +95,7 @@ final class Overlaps {
         Version earlier = rules.isLater(version, other) ? other : version;
         long had = earlier.stored().rows();
         if (version.sender().isEmpty()
-                && rules.contract().senders().all().size() > 1
+                && (rules.isForm() || rules.contract().senders().all().size() > 1)
                 && !version.path().equals(other.path())
                 && !bothCount
                 && 2 * rows.compare(later, earlier, rules.pairs()).equal().size() <= had) {
@@ -122,7 +122,7 @@ final class Overlaps {
                     ? Succession.isClearlyFewer(rows.within(later, before).size(), had)
                     : bothCount;
         }
-        return asks ? Optional.of(Answer.UPDATE) : Optional.empty();
+        return asks ? Optional.of(rules.isForm() && span.equals(before) ? Answer.REPLACE : Answer.UPDATE) : Optional.empty();
     }
 
     /** One mistyped date widens a span over days that the file is not about. */

@@ -76,7 +76,23 @@ public final class Rules {
     }
 
     public boolean is(Kind kind) {
-        return contract.series().filter(series -> series.kind() == kind).isPresent();
+        return contract.series().map(this::kind).equals(Optional.of(kind));
+    }
+
+    /** A sender has one form for a period: a later one replaces those whose periods it covers. */
+    private Kind kind(SeriesRules series) {
+        return series.kind() == Kind.ADDITIONS && isForm() && time.isPresent() && !contract.senders().all().isEmpty()
+                ? Kind.CUMULATIVE
+                : series.kind();
+    }
+
+    boolean isForm() {
+        return contract.overview().summaries().form().isPresent();
+    }
+
+    /** Forms of two senders or periods have the same lines, and may have the same figures. */
+    boolean areTwoForms(Version one, Version other) {
+        return isForm() && (areOfTwoSenders(one, other) || one.facts().span().flatMap(span -> other.facts().span().filter(theirs -> !theirs.overlaps(span))).isPresent());
     }
 
     boolean hasSeries() {

@@ -73,6 +73,7 @@ final class DeclaredFit {
         Optional<Table> table =
                 declared.entries().size() > 1 || !contract.reading().open().isEmpty()
                         || !contract.reading().fromTitle().isEmpty()
+ || contract.overview().summaries().form().isPresent()
                         ? Optional.empty()
                         : contract.format() == FileFormat.CSV
                                 ? text(contract, content, declared)

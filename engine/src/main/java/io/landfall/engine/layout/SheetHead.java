@@ -1,5 +1,6 @@
 package io.landfall.engine.layout;
 
+import io.landfall.engine.layout.header.PeriodAbove;
 import io.landfall.engine.layout.mark.FieldNames;
 import io.landfall.engine.layout.mark.MarkedColumns;
 import io.landfall.engine.layout.mark.MarkedRows;
@@ -224,6 +225,6 @@ private SheetHead withoutMargin(Set<Integer> positions) throws IOException {
 
     /** What its title lines say. */
     public Map<String, String> parameters() {
-        return TitleParameters.of(frame.titles());
+        return TitleParameters.of(PeriodAbove.titles(frame));
     }
 }

@@ -1,6 +1,8 @@
 package io.landfall.engine.layout;
 
 import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.engine.layout.form.FormLines;
+import io.landfall.engine.layout.header.PeriodAbove;
 import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.Growth;
@@ -100,8 +102,7 @@ public final class TableFinder {
                         body,
                         frame,
                         frame.shape(),
-                        new Doubts(new Decisions(Map.of(), Decisions.Asker.ASSUME).marked(marks), true),
-                        false)
+                        new Doubts(new Decisions(Map.of(), Decisions.Asker.ASSUME).marked(marks), true), false, FormLines.kept(body, frame))
                 .account()
                 .lines(frame);
     }
@@ -186,7 +187,7 @@ public final class TableFinder {
                 ? body
                 : withoutLast(body, trailer);
         TitleUnit.check(frame, terms);
-        BodyRows.Sorted sorted = SecondLook.sort(records, frame, shape, Doubts.of(terms), sampled);
+        BodyRows.Sorted sorted = SecondLook.sort(records, frame, shape, Doubts.of(terms), sampled, FormLines.kept(records, shape, columns.ofField(), contract));
         sorted.account().above(frame, head.firstLine());
         sorted.account().add(blank);
         if (trailer[0].line() > 0) {
@@ -197,7 +198,9 @@ public final class TableFinder {
         sorted.total().filter(any -> !sampled).map(Findings::inWords).ifPresent(decisions::note);
         Lines lines = sorted.account().lines(frame);
         UnreadValues.check(without(records, lines), frame, columns.ofField(), terms);
-RowLengths lengths = new RowLengths(frame, shape, columns.ofField(), contract.columns());
+FormLines.check(records, without(records, lines), columns.ofField(), terms);
+ PeriodAbove.note(frame, decisions);
+ RowLengths lengths = new RowLengths(frame, shape, columns.ofField(), contract.columns());
         Spellings spellings = new Spellings(terms, columns.ofField(), frame.scope(), head.asDeclared());
         NewFields added = new NewFields(contract, frame.names(), columns.unknown());
         without(records, lines).read(row -> {
@@ -221,7 +224,7 @@ RowLengths lengths = new RowLengths(frame, shape, columns.ofField(), contract.co
                         delimiter == ',' || (delimiter != ';' && contract.csv().decimalSeparator() == '.')),
                 sorted.total(),
                 sampled);
-        return CrossTable.pinned(contract, frame, table).withTitles(TitleColumns.values(frame.titles(), terms));
+        return CrossTable.pinned(contract, frame, table).withTitles(TitleColumns.values(PeriodAbove.titles(frame), terms));
     }
 
     private static Grid withoutLast(Grid body, Row[] last) {

@@ -1,6 +1,7 @@
 package io.landfall.engine.trial;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.TableLayout;
@@ -125,7 +126,7 @@ public record ContractTrial(
         } catch (UnreadableFileException e) {
             notes.add(Message.of("try.will-ask").with("question", e.coded()));
         }
-        if (!inspection.growth().isEmpty()) {
+        if (inspection.growth().stream().anyMatch(need -> need.kind() != Growth.Kind.SENDER)) {
             notes.add(Message.of("try.will-grow"));
         }
         return new ContractTrial(

@@ -70,7 +70,7 @@ CONTINUED,
         PLAN,
         ACTUAL,
         INCOME,
-        EXPENSE,
+        EXPENSE, INDICATOR, LINE_CODE, RUNNING, STANDING, RATIO, OFFICE, COMPANY, CONTACT, COVERED, ISSUED,
         TIME
     }
 
@@ -142,7 +142,7 @@ CONTINUED,
     /** Whether a header has one of the words. */
     public static boolean occursIn(Meaning meaning, String header) {
         String words = " " + wordsOf(header) + " ";
-        return of(meaning).stream()
+        return of(meaning).stream().filter(word -> !word.isEmpty())
                 .anyMatch(word ->
                         words.contains(" " + (word.endsWith("*") ? word.substring(0, word.length() - 1) : word + " ")));
     }

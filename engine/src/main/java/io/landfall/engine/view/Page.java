@@ -1,5 +1,6 @@
 package io.landfall.engine.view;
 
+import io.landfall.engine.layout.form.FormLines;
 import java.util.ArrayList;
 import io.landfall.engine.layout.BookFinder;
 import io.landfall.format.container.Container;
@@ -46,7 +47,7 @@ record Page(String name, Container container, Container.Entry entry, Optional<Sh
     record Opened(Optional<TextSource> text, Grid grid, Frame frame, Grid body, List<Integer> columns) {
         /** Sorts the lines of the body, with the recommended answers. */
         LineAccount sorted(List<Mark> marks) throws IOException {
-            return SecondLook.sort(body, frame, frame.shape(), new Doubts(assuming(marks), true), false).account();
+            return SecondLook.sort(body, frame, frame.shape(), new Doubts(assuming(marks), true), false, FormLines.kept(body, frame)).account();
         }
     }
 

@@ -3,6 +3,7 @@ package io.landfall.engine.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edits;
@@ -16,6 +17,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +76,17 @@ class TitleCellsTest {
 
         assertThat(read.rows()).containsExactly("fig|4|dry|", "plum|7|fresh|");
         assertThat(read.notes()).containsExactly("'Depot' stays empty: the title has no 'Depot …'");
+    }
+
+    @Test
+    void aMonthAboveColumnsIsNoPartOfTheirNames() throws IOException {
+        Function<String, WrittenBook> book = month -> new WrittenBook().sheet("a")
+                .row("Item", month).row("", "Pieces", "Weight").merge("A1:A2").merge("B1:C1")
+                .row("fig", 4, 9).row("plum", 7, 2).row("tea", 1, 3);
+        DatasetContract contract = Reading.draft(Reading.file("a.xlsx", book.apply("May 2025").xlsx())).contract();
+
+        assertThat(contract.columns()).extracting(Column::source).containsExactly("Item", "Pieces", "Weight");
+        assertThat(Reading.of(contract, book.apply("June 2025")).notes()).contains("the header names the period 'June 2025'");
     }
 
     @Test

@@ -40,7 +40,7 @@ final class Figures {
         if (sums.size() > UnitTotals.MAX_UNITS && rules.declaresUnits(measure)) {
             return Stream.empty();
         }
-        UnitTotals units = UnitTotals.of(sums);
+        UnitTotals units = rules.units(sums);
         Column number = exact(measure.column());
         Column weight = measure.weight().filter(this::has).map(this::exact).orElse(lit(BigDecimal.ZERO));
         if (units.isMixed()) {
@@ -82,7 +82,7 @@ final class Figures {
                 .toList();
     }
 
-    private Column unit(Measure measure) {
+    Column unit(Measure measure) {
         return concat_ws(
                 Measure.UNIT_SEPARATOR,
                 measure.per().stream()
@@ -96,7 +96,7 @@ final class Figures {
     }
 
     /** Sums of decimals do not depend on the order of the rows, and those of integers don't overflow. */
-    private Column exact(String column) {
+    Column exact(String column) {
         DataType type = type(column);
         return type instanceof DecimalType
                 ? col(column)

@@ -14,6 +14,7 @@ import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.form.FormFile;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.PlanTotals;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.total.UnitTotals;
 import io.landfall.report.curated.CuratedRows;
@@ -25,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.spark.sql.Column;
@@ -122,8 +124,23 @@ final class NumberTables {
         Column number = figures.containsKey(column) ? col(OWN).getField(column) : own(column);
         boolean takesLast =
                 figures.containsKey(column) && source.rules().measure(column).summary() == Measure.Summary.LAST;
-        return number.withField(
-                "replaced_on", takesLast ? replacedOn(number) : lit(null).cast("date"));
+        Column replaced = takesLast ? replacedOn(number) : lit(null).cast("date");
+        TotalRules rules = source.rules();
+        if (rules.form().isPresent() && figures.containsKey(column)) {
+            replaced = when(isLine(column, number, rules::neverAdds), lit(PlanTotals.NEVER_LAST))
+                    .when(isLine(column, number, line -> rules.takesLast(rules.measure(column), line)), replacedOn(number))
+                    .otherwise(replaced);
+        }
+        return number.withField("replaced_on", replaced);
+    }
+
+    /** Whether a number is in one of some lines of a form. */
+    private Column isLine(String column, Column number, Predicate<String> wanted) {
+        List<Figure> lines = figures.getOrDefault(column, List.of());
+        return number.getField("unit_no").isin(IntStream.range(0, lines.size())
+                .filter(i -> wanted.test(unit(lines.get(i))))
+                .mapToObj(i -> lines.size() > 1 ? i + 1 : 0)
+                .toArray());
     }
 
     /** The day of the sender's next value in the same unit. */

@@ -66,17 +66,17 @@ final class SumTables {
                 .map(i -> rows.measures().isEmpty()
                         ? 0
                         : digits(
-                                rows.measures().get(i),
+                                rows.measures().get(i).measure(),
                                 rows.cells().stream().map(cell -> cell.sums().total(i))))
                 .toArray();
     }
 
     /** Floating-point numbers get as many decimals as their values need, but never one: they may be money. */
-    private int digits(Figure figure, Stream<BigDecimal> values) {
-        if (figure.is(Measure.Summary.MEAN)) {
-            return source.rules().digitsOfMean(figure.measure());
+    int digits(Measure measure, Stream<BigDecimal> values) {
+ if (measure.summary() == Measure.Summary.MEAN) {
+            return source.rules().digitsOfMean(measure);
         }
-        if (rows.type(figure.measure().column()) instanceof DecimalType decimal) {
+        if (rows.type(measure.column()) instanceof DecimalType decimal) {
             return decimal.scale();
         }
         int needed = values.mapToInt(value -> value.setScale(SummedRows.MAX_DIGITS, RoundingMode.HALF_UP)
@@ -223,7 +223,7 @@ final class SumTables {
                     BigDecimal highest = ranges.getDecimal(3 * i + 2);
                     return RowFactory.create(
                             title(numbers.get(i)),
-                            Math.max(2, digits(numbers.get(i), Stream.of(lowest, highest))),
+                            Math.max(2, digits(numbers.get(i).measure(), Stream.of(lowest, highest))),
                             lowest,
                             ranges.get(3 * i + 1),
                             highest);
@@ -339,7 +339,7 @@ final class SumTables {
                         : null);
     }
 
-    private static @Nullable BigDecimal percent(BigDecimal part, BigDecimal whole) {
+    static @Nullable BigDecimal percent(BigDecimal part, BigDecimal whole) {
         return whole.signum() == 0
                 ? null
                 : part.movePointRight(2).divide(whole, SummedRows.MAX_DIGITS, RoundingMode.DOWN);

@@ -107,7 +107,8 @@ final class SummedRows {
     }
 
     private Stream<Column> declared() {
-        return rules.measures().stream().flatMap(measure -> stored(measure.column()).stream());
+        // LineTables adds up a form: a figure for each of its lines would be too many for one query.
+ return rules.measures().stream().filter(any -> rules.form().isEmpty()).flatMap(measure -> stored(measure.column()).stream());
     }
 
     /** The columns that have too many units for a total of each. */
@@ -139,7 +140,7 @@ final class SummedRows {
 
     /** The units of a column in the rows of the report. */
     UnitTotals countedUnits(Column number) {
-        return UnitTotals.of(new Figures(rules, current()).sums(rules.measure(number.name())));
+        return rules.units(new Figures(rules, current()).sums(rules.measure(number.name())));
     }
 
     private Dataset<Row> current() {
@@ -237,6 +238,19 @@ final class SummedRows {
                 sender,
                 Optional.ofNullable(row.getLocalDate(1)),
                 new Sums(rules.total(Measure.ROWS, sender, count), totals));
+    }
+
+    /** For one number of a form: file, day, line and the {@link Figure#aggregates}. */
+    List<Row> lines(Measure measure) {
+        Figures terms = new Figures(rules, rows);
+        Figure figure = new Figure(measure, Optional.empty(), lit(true), terms.exact(measure.column()),
+                measure.weight().flatMap(this::stored).map(Column::name).map(terms::exact).orElse(lit(BigDecimal.ZERO)));
+        List<org.apache.spark.sql.Column> aggregates = figure.aggregates(lit(true), max(micros)).toList();
+        return since(firstRead())
+                .filter(figure.number().isNotNull())
+                .groupBy(col(CuratedRows.FILE_ID), day, terms.unit(measure))
+                .agg(aggregates.get(0), aggregates.stream().skip(1).toArray(org.apache.spark.sql.Column[]::new))
+                .collectAsList();
     }
 
     /** The categories with the largest totals; the name of rows without one is empty. */

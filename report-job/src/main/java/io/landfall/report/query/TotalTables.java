@@ -25,6 +25,7 @@ final class TotalTables {
             "sums_by_sender",
             "sums_by_sender_and_month",
             "sums_by_category",
+            "form_lines",
             "largest_rows",
             "averages",
             "sources",
@@ -68,6 +69,7 @@ final class TotalTables {
             case "sums_by_sender" -> table(SumTables.COLUMNS, sums().bySender());
             case "sums_by_sender_and_month" -> table(SumTables.COLUMNS, sums().bySenderAndMonth());
             case "sums_by_category" -> table(SumTables.COLUMNS, sums().byCategory());
+            case "form_lines" -> table(LineTables.COLUMNS, LineTables.of(source, rows, sums()));
             case "largest_rows" -> table(SumTables.LARGEST_COLUMNS, sums().largest());
             case "averages" -> table(SumTables.AVERAGE_COLUMNS, sums().averages());
             case "sources" -> table(SourceTables.COLUMNS, new SourceTables(source, rows).files());

@@ -17,6 +17,10 @@ public record Growth(Kind kind, String subject, String value, Message note) {
         NEW_COLUMN,
         TYPE,
         FORMAT,
+        /** The title names a sender who is not listed. The subject is the name, the value its column. */
+        SENDER,
+        /** A fixed form has no lines yet. They are the lines of the value. */
+        FORM_LINES,
         /** The order of day and month is no longer only assumed. It has neither subject nor value. */
         PROVEN_ORDER
     }

@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.Summaries;
 import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.layout.Layout;
@@ -34,7 +35,9 @@ public final class NewProperties {
                 .anyMatch(sender -> sender.allNames().size() > 1)) {
             found.add("landfall.senders (id, formerNames)");
         }
-        if (!contract.overview().summaries().equals(Summaries.NONE)) {
+        if (contract.overview().summaries().form().isPresent()) {
+            found.add(FixedForm.PROPERTY);
+        } else if (!contract.overview().summaries().equals(Summaries.NONE)) {
             found.add("landfall.overview (last, means, per)");
         }
         contract.reading().titleUnit().ifPresent(unit -> found.add(ReadingRules.TITLE_UNIT));

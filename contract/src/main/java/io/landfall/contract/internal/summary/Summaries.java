@@ -2,6 +2,7 @@ package io.landfall.contract.internal.summary;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What {@code landfall.overview} declares beside plain sums.
@@ -9,10 +10,11 @@ import java.util.Map;
  * @param last the numbers of which each sender's last time counts
  * @param means for each number that is averaged, the column that weights it
  * @param per for each number that declares them, the columns across which it is never added
+ * @param form the lines across which no number is added
  */
-public record Summaries(List<String> last, Map<String, String> means, Map<String, List<String>> per) {
+public record Summaries(List<String> last, Map<String, String> means, Map<String, List<String>> per, Optional<FixedForm> form) {
 
-    public static final Summaries NONE = new Summaries(List.of(), Map.of(), Map.of());
+    public static final Summaries NONE = new Summaries(List.of(), Map.of(), Map.of(), Optional.empty());
 
     /** Copies the collections. */
     public Summaries {

@@ -22,6 +22,9 @@ public record Total(boolean isMean, Map<String, Part> parts) {
     /** The key of a plain total. No sender has it, not even the unknown one. */
     private static final String ALL_SENDERS = "\n";
 
+    /** The key of a figure that is never added to another. */
+    private static final String SINGLE = "\n1";
+
     /**
      * Rows of one time.
      *
@@ -46,6 +49,11 @@ public record Total(boolean isMean, Map<String, Part> parts) {
     /** Of rows that count whatever their time is. */
     public static Total plain(Measure measure, Part part) {
         return new Total(measure.summary() == Measure.Summary.MEAN, Map.of(ALL_SENDERS, Part.ZERO.plus(part)));
+    }
+
+    /** Has a value only as long as it is that of one row. */
+    static Total single(Part part) {
+        return new Total(false, Map.of(SINGLE, new Part(0, Math.max(1, part.rows), part.sum, part.weight)));
     }
 
     public Total plus(Total other) {
@@ -82,11 +90,11 @@ public record Total(boolean isMean, Map<String, Part> parts) {
         return whole().rows;
     }
 
-    /** The figure; empty for a mean without weight. */
+    /** The figure; empty for a mean without weight, and for several rows that are never added. */
     public Optional<BigDecimal> value() {
         Part whole = whole();
         if (!isMean) {
-            return Optional.of(whole.sum);
+            return Optional.of(whole.sum).filter(any -> whole.rows <= 1 || !parts.containsKey(SINGLE));
         }
         return whole.weight.signum() == 0
                 ? Optional.empty()

@@ -6,9 +6,12 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.Summaries;
 import io.landfall.contract.schedule.DeliveryRules;
 import io.landfall.contract.total.UnitColumns;
+import io.landfall.contract.total.UnitTotals;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Collection;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** How a dataset is added up, by {@code landfall.overview} and {@code landfall.series}. Every total comes from here. */
@@ -65,6 +69,27 @@ public final class TotalRules {
                 .isPresent();
     }
 
+    /** Present if nothing is added across the lines of its files. */
+    public Optional<FixedForm> form() {
+        return contract.overview().summaries().form();
+    }
+
+    /** Joins the spellings of each unit. The largest comes first, but the lines of a form keep their order. */
+    public UnitTotals units(List<Map.Entry<String, BigDecimal>> sums) {
+        if (form().isEmpty() || sums.size() > UnitTotals.MAX_UNITS) {
+            return UnitTotals.of(sums);
+        }
+        Map<String, BigDecimal> bySpelling =
+                sums.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, BigDecimal::add));
+        return new UnitTotals(form().get().inOrder(bySpelling.keySet()).stream()
+                .map(line -> new UnitTotals.Part(
+                        line,
+                        line.stream()
+                                .map(spelling -> bySpelling.getOrDefault(spelling, BigDecimal.ZERO))
+                                .reduce(BigDecimal.ZERO, BigDecimal::add)))
+                .toList());
+    }
+
     /** The day of a snapshot. */
     public LocalDate day(Version version) {
         return version.date(zone).toLocalDate();
@@ -94,9 +119,22 @@ public final class TotalRules {
 
     /** The total of some rows of one file. If {@link #takesLast}, they must have one time. */
     public Total total(Measure measure, String sender, Total.Part rows) {
-        return takesLast(measure)
+        return total(measure, "", sender, rows);
+    }
+
+    /** The same for the rows of one unit, which may be a line of a form with a rule of its own. */
+    public Total total(Measure measure, String unit, String sender, Total.Part rows) {
+        if (neverAdds(unit)) {
+            return Total.single(rows);
+        }
+        return takesLast(measure, unit)
                 ? new Total(measure.summary() == Measure.Summary.MEAN, Map.of(sender, rows))
                 : Total.plain(measure, rows);
+    }
+
+    /** Whether a unit is a line of a form that has no total. */
+    public boolean neverAdds(String unit) {
+        return form().filter(form -> form.neverAdds(unit)).isPresent();
     }
 
     /** The columns that the totals of some numbers depend on. */
@@ -121,15 +159,20 @@ public final class TotalRules {
         return isSnapshots() || measure.summary() == Measure.Summary.LAST;
     }
 
+    /** The same for one unit. */
+    public boolean takesLast(Measure measure, String unit) {
+        return takesLast(measure) || (time().isPresent() && form().filter(form -> form.takesLast(unit)).isPresent());
+    }
+
     /** Whether the contract names the columns of a number's unit. A guessed one with too many values is ignored. */
     public boolean declaresUnits(Measure measure) {
-        return contract.overview().summaries().per().containsKey(measure.column());
+        return form().isPresent() || contract.overview().summaries().per().containsKey(measure.column());
     }
 
     /** How any column of numbers is summarised. */
     public Measure measure(String column) {
         Summaries declared = contract.overview().summaries();
-        List<String> per = Optional.ofNullable(declared.per().get(column))
+        List<String> per = form().map(FixedForm::by).or(() -> Optional.ofNullable(declared.per().get(column)))
                 .orElseGet(() -> UnitColumns.of(contract, column).map(Column::name).stream()
                         .toList());
         return new Measure(

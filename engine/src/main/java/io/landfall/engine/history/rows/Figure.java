@@ -34,17 +34,17 @@ public record Figure(Measure measure, String unit, Optional<BigDecimal> total, M
                             .put(key.month(), total);
                 }
             });
-            UnitTotals units = UnitTotals.of(bySpelling.entrySet().stream()
+            UnitTotals units = rules.units(bySpelling.entrySet().stream()
                     .map(unit -> Map.entry(
                             unit.getKey(), sum(unit.getValue()).value().orElse(BigDecimal.ZERO)))
                     .toList());
-            if (units.isMixed()) {
+            if (units.isMixed() || rules.form().isPresent()) {
                 units.parts()
                         .forEach(unit -> figures.add(of(
                                 rules,
                                 measure,
                                 unit.unit().english(),
-                                unit.spellings().stream().map(bySpelling::get).toList())));
+                                unit.spellings().stream().filter(bySpelling::containsKey).map(bySpelling::get).toList())));
             } else if (bySpelling.size() <= UnitTotals.MAX_UNITS || !rules.declaresUnits(measure)) {
                 figures.add(of(rules, measure, "", bySpelling.values()));
             }

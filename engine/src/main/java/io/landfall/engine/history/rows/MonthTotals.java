@@ -106,7 +106,7 @@ public final class MonthTotals {
         long asOf = rules.isSnapshots() ? rules.day(version).toEpochDay() : time;
         totals.merge(
                 new Key(measure.column(), month(version, time), unit),
-                rules.total(measure, version.sender(), new Total.Part(asOf, 0, sum, weight)),
+                rules.total(measure, unit, version.sender(), new Total.Part(asOf, 0, sum, weight)),
                 Total::plus);
     }
 

@@ -2,6 +2,7 @@ package io.landfall.engine.history.rows;
 
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.total.UnitTotals;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -96,14 +97,14 @@ final class Slices {
     }
 
     private Stream<Effect.Difference> differences(String column, Map<String, BigDecimal> byUnit) {
-        List<UnitTotals.Part> parts =
-                UnitTotals.of(List.copyOf(byUnit.entrySet())).parts();
-        if (parts.isEmpty()) {
+        TotalRules rules = TotalRules.of(shape.rules().contract());
+        List<UnitTotals.Part> parts = rules.units(List.copyOf(byUnit.entrySet())).parts();
+        if (parts.isEmpty() && rules.form().isEmpty()) {
             // With so many values, the column holds something other than units.
             parts = List.of(new UnitTotals.Part(
                     List.of(""), byUnit.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add)));
         }
-        return parts.stream().filter(part -> part.total().signum() != 0).map(part -> {
+        return parts.stream().filter(part -> part.total().signum() != 0 && !rules.neverAdds(part.spellings().get(0))).map(part -> {
             BigDecimal amount = part.total().stripTrailingZeros();
             return new Effect.Difference(
                     column,

@@ -30,6 +30,10 @@ public interface ParsedRows {
                     .isPresent();
         }
         int[] fields = Figures.fields(kinds);
+        int label = kinds.indexOf(CellKind.TEXT);
+        if (label >= 0 && fields.length > 0 && IntStream.range(0, count).anyMatch(row -> PartLines.introduces(text(row, label)))) {
+            return true;
+        }
         int time = kinds.indexOf(CellKind.TIME);
         List<Line> lines = new ArrayList<>();
         for (int row = 0; fields.length > 0 && row < count; row++) {

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +41,7 @@ public final class SecondLook {
     private final MarkedRows marked;
 private final Figures figures;
     private final LastBlock block;
+ private final PartLines parts = new PartLines();
     private final List<Line> lines = new ArrayList<>();
     private final Map<Long, LeftOut.Kind> leftOut = new HashMap<>();
     private List<String> levels = List.of();
@@ -55,8 +57,8 @@ this.marked = marked;
         this.block = new LastBlock(shape, figures);
     }
 
-    /** Sorts the records below a header into rows and lines that are left out. */
-    public static BodyRows.Sorted sort(Grid whole, Frame frame, RowShape shape, Doubts doubts, boolean sampled)
+    /** Sorts the records below a header into rows and lines that are left out. The lines of a fixed form stay, and raise no doubt. */
+    public static BodyRows.Sorted sort(Grid whole, Frame frame, RowShape shape, Doubts doubts, boolean sampled, Set<Long> formLines)
             throws IOException {
         MarkedRows marked = MarkedRows.of(whole, frame, doubts.decisions());
 PrintedLines printed = PrintedLines.settle(marked.others(whole), frame, shape, doubts);
@@ -69,8 +71,10 @@ SecondLook look = new SecondLook(frame, shape, doubts, marked);
                 shape,
                 provisional,
                 sampled,
-                new BodyRows.Review(marked.leftOut(), marked::isData, look::add, look::addGroup, doubts.asks()));
-        look.judge();
+                new BodyRows.Review(marked.leftOut(), line -> marked.isData(line) || formLines.contains(line), look::add, look::addGroup, doubts.asks()));
+        if (formLines.isEmpty()) {
+look.judge();
+}
         if (!look.leftOut.isEmpty() || !provisional.isUntouched()) {
 look.leftOut.putAll(marked.leftOut());
             sorted = BodyRows.sort(
@@ -79,7 +83,7 @@ look.leftOut.putAll(marked.leftOut());
                     shape,
                     doubts.decisions(),
                     sampled,
-                    new BodyRows.Review(look.leftOut, marked::isData, row -> {}, row -> {}, doubts.asks()));
+                    new BodyRows.Review(look.leftOut, line -> marked.isData(line) || formLines.contains(line), row -> {}, row -> {}, doubts.asks()));
         }
         printed.addTo(sorted.account());
 sorted.account().groups(look.levels);
@@ -108,12 +112,13 @@ return;
         isCut = lines.size() == limit;
         if (!isCut) {
             lines.add(figures.of(row, isGroup));
+ parts.add(row);
         }
     }
 
     private boolean isDoubtful() {
         return !lines.get(0).marks().equals(lines.get(1).marks())
-                || Hierarchy.of(lines).isPresent()
+                || Hierarchy.of(lines).isPresent() || !parts.among(lines).isEmpty()
                 || !SumRows.among(lines).isEmpty();
     }
 
@@ -148,6 +153,10 @@ leaveOut(others, LeftOut.Kind.FOOTER);
 
 private void judgeGroups() throws UnreadableFileException {
         lines.sort(Comparator.comparingLong(Line::number));
+        List<Line> included = parts.among(lines);
+        if (!included.isEmpty() && doubts.leavesOut("parts", frame, Message.of("look.parts").with("lines", Doubts.named(included)))) {
+            leaveOut(included, LeftOut.Kind.FOOTER);
+        }
         GroupLines found = marked.hasGroups() ? new GroupLines(List.of(), List.of()) : GroupLines.settle(lines, frame, doubts);
         levels = Group.notation(found.groups());
         List<Line> heads = found.groups().stream().map(Group::head).toList();

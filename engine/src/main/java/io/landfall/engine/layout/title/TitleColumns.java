@@ -1,9 +1,17 @@
 package io.landfall.engine.layout.title;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.Attributes;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.title.TitleCell;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.sender.Sender;
@@ -17,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The values of the columns with {@code landfall.fromTitle}. */
 public final class TitleColumns {
@@ -46,8 +55,16 @@ public final class TitleColumns {
         ofSender(contract)
                 .map(values::get)
                 .filter(name -> listed(contract, name).isEmpty())
-                .ifPresent(name -> terms.decisions().note(Message.of("title.new-sender").with("sender", Decisions.shown(name))));
+                .ifPresent(name -> addSender(name, terms));
         return values;
+    }
+
+    private static void addSender(String name, Terms terms) {
+        Message note = Message.of("title.new-sender").with("sender", Decisions.shown(name));
+        terms.decisions().note(note);
+ if (Growth.isAllowedBy(terms.contract())) {
+            terms.decisions().need(new Growth(Growth.Kind.SENDER, name, ofSender(terms.contract()).orElseThrow(), note));
+        }
     }
 
     private static Optional<String> value(Title title, TitleCell place, Column column, Terms terms) throws UnreadableFileException {
@@ -105,5 +122,20 @@ public final class TitleColumns {
                         .filter(sender -> sender.allNames().stream().map(HeaderKey::of).anyMatch(HeaderKey.of(text)::equals))
                         .map(Sender::name)
                         .findFirst());
+    }
+
+    /** The edit that adds senders, who are recognised by their names in a column. */
+    public static Edit senders(Attributes now, String column, List<String> names) {
+        ArrayNode senders = Json.mapper().createArrayNode();
+        now.of(Attribute.SENDERS).to().forEach(sender -> senders.add(sender.<JsonNode>deepCopy()));
+        for (String name : names) {
+            ObjectNode sender = senders.valueStream()
+                    .filter(each -> Stream.of("name", "equalTo").map(key -> HeaderKey.of(each.path(key).asText())).anyMatch(HeaderKey.of(name)::equals))
+                    .map(ObjectNode.class::cast)
+                    .findFirst()
+                    .orElseGet(() -> senders.addObject().put("name", name));
+            sender.put("column", column).put("equalTo", name).remove("startsWith");
+        }
+        return Edit.of("", Attribute.SENDERS, senders);
     }
 }

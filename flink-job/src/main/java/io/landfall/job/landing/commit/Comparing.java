@@ -6,6 +6,7 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -69,6 +70,7 @@ record Comparing(Rules rules, StoredVersionRows rows, Decide decide) {
                         .toList(),
                 contract.series(),
                 new Rules(contract).key(),
+                new Rules(contract).is(SeriesRules.Kind.CUMULATIVE),
                 contract.arrival().publish().sameKey(),
                 contract.arrival().duplicates(),
                 contract.fileRules().delivery(),

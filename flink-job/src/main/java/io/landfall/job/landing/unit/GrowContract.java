@@ -3,11 +3,13 @@ package io.landfall.job.landing.unit;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
@@ -17,8 +19,10 @@ import io.landfall.engine.draft.CleanNames;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.form.FormLines;
 import io.landfall.engine.layout.header.HeaderHistory;
 import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.layout.title.TitleColumns;
 import io.landfall.engine.manifest.Inspection;
 import java.io.IOException;
 import java.time.Clock;
@@ -149,8 +153,7 @@ final class GrowContract {
                 .forEach(change -> merged.merge(
                         List.of(
                                 change.kind(),
-                                change.kind() == Growth.Kind.NEW_COLUMN
-                                        ? HeaderKey.of(change.subject())
+                                change.kind() == Growth.Kind.NEW_COLUMN || change.kind() == Growth.Kind.SENDER ? HeaderKey.of(change.subject())
                                         : change.subject()),
                         change,
                         GrowContract::both));
@@ -166,6 +169,8 @@ final class GrowContract {
                 }
                 case TYPE -> edits.add(Edit.of(change.subject(), Attribute.TYPE, change.value()));
                 case FORMAT -> edits.add(Edit.of(change.subject(), Attribute.FORMAT, change.value()));
+                case SENDER -> Edits.apply(List.of(TitleColumns.senders(new Attributes(editor.document()), change.value(), List.of(change.subject()))), editor);
+                case FORM_LINES -> edits.add(FormLines.declaring(TotalRules.of(contract).form().orElseThrow().by(), change.value().lines().toList()));
                 case PROVEN_ORDER ->
                     editor.setProperty(
                             editor.root(),
@@ -180,7 +185,7 @@ final class GrowContract {
 
     /** Merges the changes that two files need in one column. If their formats differ, the first is declared. */
     private static Growth both(Growth one, Growth other) {
-        if (one.value().equals(other.value()) || one.kind() == Growth.Kind.FORMAT) {
+        if (one.value().equals(other.value()) || one.kind() == Growth.Kind.FORMAT || one.kind() == Growth.Kind.FORM_LINES) {
             return one;
         }
         int first = width(one.value());

@@ -1,0 +1,33 @@
+@import io.landfall.bot.overview.OverviewTable
+@import io.landfall.bot.text.Texts
+@import java.time.LocalDate
+@import java.util.Optional
+@param Texts texts
+@param OverviewTable table
+!{var periods = table.filledPeriods(); var senders = table.senders();}
+<section id="by-line">
+  <h2>${texts.get("overview.form.title")}: <bdi>${table.contract().titleOf(table.column().orElseThrow())}</bdi></h2>
+  @for(LocalDate period : periods)
+    <details id="lines-${period.toString()}" open="${period.equals(periods.get(0))}">
+      <summary>${table.title(period, texts)}</summary>
+      <div class="wide" tabindex="0" role="region" aria-label="${table.title(period, texts)}">
+        <table>
+          <thead><tr>
+            <td></td>
+            <th scope="col" class="number">${texts.get("overview.total")}</th>
+            @for(String sender : senders)<th scope="col" class="number"><bdi>${sender.isEmpty() ? texts.get("overview.no-sender") : sender}</bdi></th>@endfor
+          </tr></thead>
+          <tbody>
+            @for(String line : table.totals().summed().lines())
+              <tr>
+                <th scope="row"><bdi>${line}</bdi></th>
+                <td class="number"><b>${table.line(line, Optional.empty(), period).map(texts::number).orElse("–")}</b></td>
+                @for(String sender : senders)<td class="number">${table.line(line, Optional.of(sender), period).map(texts::number).orElse("–")}</td>@endfor
+              </tr>
+            @endfor
+          </tbody>
+        </table>
+      </div>
+    </details>
+  @endfor
+</section>

@@ -1,0 +1,69 @@
+package io.landfall.contract.internal.summary;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A table whose rows are the same indicators in every file ({@code landfall.fixedForm}). For totals each line is a unit of its own.
+ *
+ * @param by the columns whose values, joined by commas, name a line
+ * @param lines in their order; empty until a file shows them
+ * @param last the lines that are not added over time, such as a headcount
+ * @param unsummed the lines that are never added, such as a share
+ */
+public record FixedForm(List<String> by, List<String> lines, List<String> last, List<String> unsummed) {
+    public static final String PROPERTY = "landfall.fixedForm";
+
+    private static final Pattern TOKEN = Pattern.compile("\\d+|[\\p{L}\\p{Sc}%<>]+");
+
+    /** Copies the lists. */
+    public FixedForm {
+        by = List.copyOf(by);
+        lines = List.copyOf(lines);
+        last = List.copyOf(last);
+        unsummed = List.copyOf(unsummed);
+    }
+
+    /** Equal for the spellings of a line: without case, spaces, punctuation and leading zeros. */
+    public static String key(String line) {
+        return TOKEN.matcher(line.toLowerCase(Locale.ROOT).replace('ё', 'е'))
+                .results()
+                .map(MatchResult::group)
+                .map(token -> Character.isDigit(token.charAt(0)) ? token.replaceFirst("^0+", "") + "." : token)
+                .collect(Collectors.joining());
+    }
+
+    /** Whether only each sender's last period of a line counts. */
+    public boolean takesLast(String line) {
+        return has(last, line);
+    }
+
+    public boolean neverAdds(String line) {
+        return has(unsummed, line);
+    }
+
+    private static boolean has(List<String> some, String line) {
+        return !some.isEmpty() && some.stream().map(FixedForm::key).anyMatch(key(line)::equals);
+    }
+
+    /** Groups the spellings of lines, in the form's order; other lines follow. Each group begins with the name of its line. */
+    public List<List<String>> inOrder(Collection<String> spellings) {
+        Map<String, List<String>> groups = new LinkedHashMap<>();
+        lines.forEach(line -> groups.putIfAbsent(key(line), new ArrayList<>(List.of(line))));
+        spellings.stream()
+                .sorted()
+                .forEach(line -> groups.computeIfAbsent(key(line), any -> new ArrayList<>(List.of(line.replaceAll("^(, )+|, (?=, |$)", ""))))
+                        .add(line));
+        return groups.values().stream()
+                .filter(group -> group.size() > 1)
+                .map(group -> group.stream().distinct().toList())
+                .toList();
+    }
+}

@@ -1,0 +1,108 @@
+package io.landfall.engine.layout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.preset.NewProperties;
+import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.engine.draft.ContractDraft;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FixedFormTest {
+    private static final String TITLE = "Depot: East\nPeriod: May 2025\n\n";
+    private static final String TABLE = """
+            Indicator;Line code;Unit;This month;Year to date
+            Opening balance;05;EUR;17;11
+            Wages;10;EUR;731;3107
+            of which overtime;11;EUR;58;203
+            Fuel;20;EUR;412;1999
+            Total;30;EUR;1143;5106
+            Headcount;40;people;12;12
+            Late trips;50;%;3;4
+            """;
+
+    private static ContractDraft draft(String text) throws IOException {
+        return Reading.draft(Reading.file("costs.csv", Reading.utf8(text)));
+    }
+
+    @Test
+    void keepsAllLinesAndAddsNoneToAnother() throws IOException {
+        DatasetContract contract = draft(TITLE + TABLE).contract();
+        TotalRules rules = TotalRules.of(contract);
+
+        assertThat(Reading.of(contract, TITLE + TABLE).rows()).hasSize(7).contains("Total|30|EUR|1143|5106|East|2025-05-31");
+        assertThat(rules.measure("this_month").per()).containsExactly("indicator", "line_code", "unit");
+        assertThat(rules.measures()).extracting(Measure::summary).containsExactly(Measure.Summary.SUM, Measure.Summary.LAST);
+        assertThat(rules.form().orElseThrow().last()).containsExactly("Opening balance, 05, EUR", "Headcount, 40, people");
+        assertThat(rules.form().orElseThrow().unsummed()).containsExactly("Late trips, 50, %");
+    }
+
+    @Test
+    void readsAWorkbookWithFormulasAndSignatures() throws IOException {
+        WrittenBook book = new WrittenBook().sheet("1")
+                .row("Утверждена приказом от 12.01.2021")
+                .row("Отчёт филиала Волга за май 2025 г.")
+                .row()
+                .row("Наименование показателя", "Код строки", "За месяц", "С начала года")
+                .row("А", "Б", 1, 2)
+                .row("Всего", 100, new WrittenBook.Formula("SUM(C8:C9)", 1143), 5106)
+                .row("в том числе:")
+                .row("  зарплата", 110, 731, 3107)
+                .row("  топливо", 120, 412, 1999)
+                .row("Итого по займам", 200)
+                .row()
+                .row("Руководитель", "", "Орлов");
+
+        assertThat(Reading.of(Reading.draft(Reading.file("a.xlsx", book.xlsx())).contract(), book).rows())
+                .startsWith("Всего|100|1143|5106|Волга|2025-05-31")
+                .endsWith("топливо|120|412|1999|Волга|2025-05-31", "Итого по займам|200|||Волга|2025-05-31");
+    }
+
+    @Test
+    void severalFilesShowASenderWithoutALabel() throws IOException {
+        ContractDraft draft = Reading.draft(
+                Reading.file("1.csv", Reading.utf8("Costs for May 2025\nHill Farm\n\n" + TABLE)),
+                Reading.file("2.csv", Reading.utf8("Costs for May 2025\nLake Farm\n\n" + TABLE)));
+
+        assertThat(draft.contract().senders().names()).containsExactly("Hill Farm", "Lake Farm");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            Fuel;20;EUR   | Fuel;20;USD  | new are 'Fuel, 20, USD'; missing are 'Fuel, 20, EUR'
+            Fuel.*\\n     | ""           | missing are 'Fuel, 20, EUR'
+            (Fuel.*\\n)   | $1$1         | more than once
+            """)
+    void asksAboutOtherLines(String line, String other, String words) throws IOException {
+        assertThat(Reading.question(draft(TITLE + TABLE).contract(), TITLE + TABLE.replaceFirst(line, other)).text().english())
+                .contains(words);
+    }
+
+    @Test
+    void anotherSpellingIsTheSameLine() throws IOException {
+        assertThat(Reading.of(draft(TITLE + TABLE).contract(), TITLE + TABLE.replace("Fuel;20", "- fuel:;020")).rows()).hasSize(7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "Item;Code;Unit;Quantity;Year to date\nfig;1;kg;4;9\noil;2;l;7;30\ntea;3;pcs;1;8\n",
+        "Indicator;Day;Value\npH;2025-05-01;7\niron;2025-05-02;3\nlead;2025-05-03;1\n",
+        "Indicator;Well;Value\npH;a;7\niron;a;3\npH;b;6\niron;b;1\n"
+    })
+    void anOrdinaryTableIsNoForm(String table) throws IOException {
+        assertThat(TotalRules.of(draft(TITLE + table).contract()).form()).isEmpty();
+    }
+
+    @Test
+    void release11GetsNoTotalOfAForm() throws IOException {
+        DatasetContract contract = draft(TITLE + TABLE).withoutSeries().contract();
+
+        assertThat(NewProperties.of(contract)).isEmpty();
+        assertThat(TotalRules.of(contract).measures()).isEmpty();
+    }
+}

@@ -1,0 +1,37 @@
+package io.landfall.engine.layout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.DatasetContract;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PartLinesTest {
+    private static final DatasetContract GOODS = Reading.contract(
+            "{name: name, logicalType: string}, {name: price, logicalType: integer}, {name: amount, logicalType: integer}",
+            "reading: ask",
+            "series: additions");
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "  of which green,12,240\n  black,11,110",
+        "  of which green,9,611\n  black,9,307",
+        "  of which:,,\n  imported,9,810\n  organic,9,540",
+        "  of which tax,,153",
+        "including delivery,9,918"
+    })
+    void recommendsTheItemWithoutItsParts(String parts) throws IOException {
+        String text = "name,price,amount\nsalt,3,51\ntea,9,918\n" + parts + "\nfig,4,44\n";
+        WrittenBook book = new WrittenBook().sheet("a");
+        text.lines().forEach(line -> book.row(Stream.of(line.split(",", -1))
+                .<Object>map(cell -> cell.matches("\\d+") ? Integer.valueOf(cell) : cell)
+                .toArray()));
+
+        for (byte[] file : List.of(Reading.utf8(text), book.xlsx())) {
+            assertThat(Reading.answered(GOODS, file, 0).rows()).containsExactly("salt|3|51", "tea|9|918", "fig|4|44");
+        }
+    }
+}
