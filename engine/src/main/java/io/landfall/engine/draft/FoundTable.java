@@ -119,7 +119,9 @@ record FoundTable(
         Excerpt read = ends.records(text, frame.bodyLine(), names.size());
         return Optional.of(new Opened(
                 framed(format, dialect.in(charset), frame, List.of(), "", Map.of()),
-                read.isWhole() ? TableFinder.rows(read.grid(), frame, List.of()) : read.grid(), // totals stand at the end
+                read.isWhole()
+                        ? TableFinder.rows(read.grid(), frame, List.of())
+                        : read.grid(), // totals stand at the end
                 read));
     }
 
@@ -161,11 +163,14 @@ record FoundTable(
                 List.of(),
                 "",
                 TitleParameters.of(frame.titles()));
-        Excerpt read = ends.isEmpty() ? NO_END :
-                ends.get().records(head.text(), frame.bodyLine(), frame.names().size());
+        Excerpt read = ends.isEmpty()
+                ? NO_END
+                : ends.get()
+                        .records(head.text(), frame.bodyLine(), frame.names().size());
         Grid body = head.columns().of(ends.isEmpty() ? head.text().grid(frame.bodyLine()) : read.grid());
-Lines lines = TableFinder.lines(body, frame, decisions.marks());
-return new Opened(table, TableFinder.without(body, lines), read, lines.groups().size());
+        Lines lines = TableFinder.lines(body, frame, decisions.marks());
+        return new Opened(
+                table, TableFinder.without(body, lines), read, lines.groups().size());
     }
 
     private static FoundTable framed(

@@ -58,7 +58,9 @@ public final class GuessedHeader {
             bottom--;
         }
         if (NumberedHeader.isCertain(rows, data, shape)
-                && (bottom < 0 || rows.get(bottom).filled() < rows.get(data).filled())) {
+                && (bottom < 0
+                        || rows.get(bottom).filled() < rows.get(data).filled()
+                        || NumberedHeader.isEvenScale(rows, data, shape))) {
             return stacked(data);
         }
         if (data - 1 > bottom && NumberedHeader.isScale(rows, data - 1, shape)) {

@@ -106,6 +106,11 @@ final class NumberedHeader {
                 && isUnusual(rows, at, shape, NumberedHeader::isOrdered);
     }
 
+    /** Even steps distinguish a scale from a large first row below its header. */
+    static boolean isEvenScale(List<Row> rows, int at, RowShape shape) {
+        return isScale(rows, at, shape) && steps(numbers(rows.get(at), shape)).size() == 1;
+    }
+
     private static boolean isUnusual(List<Row> rows, int at, RowShape shape, Predicate<List<BigDecimal>> property) {
         List<List<BigDecimal>> below = RowShape.spread(rows.subList(at + 1, rows.size())).stream()
                 .map(row -> numbers(row, shape))
