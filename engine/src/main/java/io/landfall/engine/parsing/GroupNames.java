@@ -29,7 +29,7 @@ final class GroupNames {
     static List<GroupNames> of(RangeContext context) {
         Lines lines = context.table().map(Table::lines).orElse(Lines.NONE);
         return context.contract().reading().fromGroup().entrySet().stream()
-                .filter(each -> !lines.headings().isEmpty() && !lines.groupsAt(each.getValue()).isEmpty())
+                .filter(each -> !context.format().hasSheets() && !lines.groupsAt(each.getValue()).isEmpty())
                 .map(each -> new GroupNames(context.contract().indexOf(each.getKey()), lines.groupsAt(each.getValue()), lines.headings()))
                 .toList();
     }

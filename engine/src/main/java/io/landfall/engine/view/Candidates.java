@@ -50,10 +50,27 @@ final class Candidates {
         }
         Optional<Integer> outline = Optional.of(row.marks().outline()).filter(any -> varies(other -> other.row().marks().outline()));
         return new LinePattern(varies(BodyLine::first) && line.first() < shape.width() ? shown.names().name(line.first()) : "", "", "", "", empty, outline,
-                Optional.of(line.indent()).filter(any -> varies(BodyLine::indent)), traits);
+                Optional.of(line.indent()).filter(any -> varies(BodyLine::indent) && (outline.isEmpty() || needsIndent())), traits);
     }
 
-    private boolean varies(Function<BodyLine, Object> feature) {
+    /** False if the outline alone shows that it is a parent. Its indent may then be a matter of typing. */
+private boolean needsIndent() {
+List<BodyLine> lines = shown.lines();
+int at = lines.indexOf(line);
+return !line.isParent() || at + 1 == lines.size() || lines.get(at + 1).row().marks().outline() == row.marks().outline();
+}
+
+/** Its look at any depth and in any type. */
+LinePattern roughLook() {
+LinePattern look = look();
+boolean isIndented = line.has(Trait.INDENTED) && 2 * shown.where(other -> other.has(Trait.INDENTED)).cardinality() < shown.lines().size();
+if (!isIndented && !look.traits().contains(Trait.NO_NUMBERS)) {
+return look;
+}
+return new LinePattern(look.in(), "", "", "", look.empty(), Optional.empty(), Optional.empty(), List.of(look.traits().contains(Trait.NO_NUMBERS) ? Trait.NO_NUMBERS : Trait.INDENTED));
+}
+
+private boolean varies(Function<BodyLine, Object> feature) {
         Object own = feature.apply(line);
         return shown.lines().stream().anyMatch(other -> !feature.apply(other).equals(own));
     }

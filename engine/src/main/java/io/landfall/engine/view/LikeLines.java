@@ -89,7 +89,7 @@ final class LikeLines {
                     .forEach(shared::add);
             single.addAll(whole);
         }
-        List<LinePattern> plain = List.of(look);
+        List<LinePattern> plain = kind == Mark.Kind.NO_DATA ? List.of(candidates.roughLook(), look) : List.of(look);
         List<LinePattern> marked = Stream.of(Trait.CAPITALS, Trait.AFTER_GAP).filter(line::has).map(look::with).toList();
         List<List<LinePattern>> order;
         if (kind == Mark.Kind.GROUP && isStacked(look)) {

@@ -1,5 +1,9 @@
 package io.landfall.engine.view;
 
+import java.util.Comparator;
+import java.util.HashSet;
+import io.landfall.format.record.RowMarks;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.BitSet;
 import io.landfall.engine.layout.mark.BodyLine;
@@ -41,7 +45,7 @@ final class LineMarks {
     /** Marks the lines like the chosen ones, but none of those that were pointed at as something else. */
     void add(Mark.Kind kind, Pointing pointing, Set<Long> unlike) throws IOException {
         ShownLines shown = ShownLines.of(page, contract, marks, pointing.lines());
-        BitSet examples = shown.where(line -> pointing.lines().contains(line.number()));
+        BitSet examples = shown.chosen(pointing.lines());
         if (examples.isEmpty()) {
             throw new InvalidEditException(pointing.lines().isEmpty() ? Message.of("mark.no-line") : Message.of("mark.outside").with("line", pointing.lines().get(0)));
         }
@@ -57,7 +61,36 @@ final class LineMarks {
         }
         others.andNot(examples);
         List<Integer> fields = pointing.columns().size() == 1 ? List.of(page.open(contract, marks).columns().indexOf(pointing.columns().get(0))) : List.of();
-        LikeLines alike = new LikeLines(shown, kind, others);
+        BitSet found = kind == Mark.Kind.GROUP && kind.among(marks).isEmpty() ? foundGroups(shown) : new BitSet();
+LikeLines alike = new LikeLines(shown, kind, others);
+cover(kind, shown, alike, examples, fields);
+found.andNot(others);
+for (int at : found.stream().toArray()) {
+BitSet head = new BitSet();
+head.set(at);
+if (kind.among(marks).stream().noneMatch(mark -> shown.matching(mark.like().orElseThrow()).get(at))) {
+alike.find(head, List.of()).ifPresent(like -> marks.add(Mark.ofLines(kind, like)));
+}
+}
+}
+
+/** One line for each style of the groups that are found without marks. Marks replace that search, so these get marks too. */
+private BitSet foundGroups(ShownLines shown) throws IOException {
+Set<String> heads = lines(page.open(contract, marks)).stream().flatMap(lines -> lines.groups().stream())
+.flatMap(spans -> Stream.of(spans.split("-\\d+,?", -1))).collect(Collectors.toSet());
+Set<RowMarks> seen = new HashSet<>();
+return shown.where(line -> heads.contains(String.valueOf(line.number())) && seen.size() < MAX_PATTERNS && seen.add(line.row().marks()));
+}
+
+private Optional<Lines> lines(Page.Opened opened) throws IOException {
+try {
+return Optional.of(opened.sorted(marks).lines(opened.frame()));
+} catch (UnreadableFileException e) {
+return Optional.empty(); // reading the file reports it
+}
+}
+
+private void cover(Mark.Kind kind, ShownLines shown, LikeLines alike, BitSet examples, List<Integer> fields) {
         for (int count = 0; !examples.isEmpty(); count++) {
             if (count == MAX_PATTERNS) {
                 throw new InvalidEditException(Message.of("mark.unlike"));
@@ -67,8 +100,9 @@ final class LineMarks {
                     .orElseThrow(() -> new InvalidEditException(Message.of("mark.no-difference").with("line", shown.lines().get(first).number())));
             BitSet lines = shown.matching(like);
             marks.removeIf(mark -> mark.mark().isOfLines() && shown.matching(mark.like().orElseThrow()).equals(lines));
-            marks.add(Mark.ofLines(kind, like));
-            examples.andNot(lines);
+            boolean isAbove = kind == Mark.Kind.GROUP && lines.stream().map(at -> lines.nextClearBit(at)).allMatch(shown.headers()::get);
+marks.add(Mark.ofLines(kind, like).withValue(isAbove ? Mark.ABOVE_HEADER : ""));
+examples.andNot(lines);
         }
     }
 
@@ -82,13 +116,11 @@ final class LineMarks {
     }
 
     private Map<Mark, List<String>> sums(Page.Opened opened, MarkedRows rows) throws IOException {
-        Lines lines;
-        try {
-            lines = opened.sorted(marks).lines(opened.frame());
-        } catch (UnreadableFileException e) {
-            return Map.of(); // reading the file reports it
-        }
-        MarkedSums sums = new MarkedSums(opened.body(), opened.frame().shape(), lines, rows.summing().keySet());
+        Optional<Lines> lines = lines(opened);
+if (lines.isEmpty()) {
+return Map.of();
+}
+        MarkedSums sums = new MarkedSums(opened.body(), opened.frame().shape(), lines.get(), rows.summing().keySet());
         return rows.summing().values().stream().distinct().collect(Collectors.toMap(mark -> mark, mark -> sums.agreeing(rows.summing(), mark).stream().map(FieldNames.of(opened.frame())::name).toList()));
     }
 
@@ -108,23 +140,20 @@ final class LineMarks {
         return stacks;
     }
 
-    /** A group is below an earlier one that stands directly above it somewhere, or that is less deep. */
+    /** A group is below those that are less deep, and below an earlier one of its depth that stands directly above it somewhere. */
     private static Map<Mark, Mark> levelled(List<List<Mark>> stacks) {
         Map<Mark, Mark> levelled = new HashMap<>();
-        for (List<Mark> stack : stacks) {
-            for (Mark mark : stack) {
-                if (!levelled.containsKey(mark)) {
+        for (Mark mark : stacks.stream().flatMap(List::stream).distinct().sorted(Comparator.comparingInt(LineMarks::depth)).toList()) {
+List<Mark> stack = stacks.stream().filter(each -> each.contains(mark)).findFirst().orElseThrow();
                     int level = Math.min(MAX_LEVELS, levelled.entrySet().stream()
-                            .filter(upper -> depth(upper.getKey()) < depth(mark) || stacks.stream().anyMatch(each -> Collections.indexOfSubList(each, List.of(upper.getKey(), mark)) >= 0))
+                            .filter(upper -> depth(upper.getKey()) < depth(mark) || (depth(upper.getKey()) == depth(mark) && stacks.stream().anyMatch(each -> Collections.indexOfSubList(each, List.of(upper.getKey(), mark)) >= 0)))
                             .mapToInt(upper -> upper.getValue().level() + Math.max(1, upper.getValue().rows())).max().orElse(1));
                     levelled.put(mark, mark.atLevels(level, Math.min(MAX_LEVELS + 1 - level, Collections.frequency(stack, mark))));
                 }
-            }
-        }
-        return levelled;
+return levelled;
     }
 
     private static int depth(Mark mark) {
-        return mark.like().map(like -> like.outline().orElse(0) + like.indent().orElse(0)).orElse(0);
+        return mark.like().map(like -> like.outline().or(like::indent).orElse(0)).orElse(0);
     }
 }

@@ -75,7 +75,10 @@ final class PageWindow {
         if (!isRead) {
             return Role.UNREAD;
         }
-        if (line < lines.body()) {
+        if (lines.headings().containsKey(String.valueOf(line))) {
+return Role.GROUP;
+}
+if (line < lines.body()) {
             return isHeader ? Role.HEADER : lines.header() == 0 || line < lines.header() ? Role.TITLE : Role.LEFT_OUT;
         }
         if (!skipped.contains(line)) {

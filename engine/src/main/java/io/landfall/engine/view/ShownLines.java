@@ -37,7 +37,23 @@ record ShownLines(FieldNames names, List<BodyLine> lines) {
         return new ShownLines(FieldNames.of(opened.frame()), lines);
     }
 
-    /** The indexes of the lines that fit a pattern. */
+    /** The indexes at which the header is repeated. */
+BitSet headers() {
+return where(line -> names.frame().header().stream().limit(1).anyMatch(header -> header.texts().equals(line.row().texts())));
+}
+
+/** The indexes of some lines. A line of the title stands for the one as far above the next header. */
+BitSet chosen(List<Long> numbers) {
+BitSet chosen = where(line -> numbers.contains(line.number()));
+List<BodyLine> titles = BodyLine.of(names.frame().titles());
+int shift = headers().nextSetBit(0) - titles.size();
+IntStream.range(Math.max(0, -shift), titles.size())
+.filter(at -> numbers.contains(titles.get(at).number()) && titles.get(at).row().filled() == lines.get(at + shift).row().filled())
+.forEach(at -> chosen.set(at + shift));
+return chosen;
+}
+
+/** The indexes of the lines that fit a pattern. */
     BitSet matching(LinePattern like) {
         return where(BodyLine.test(like, names));
     }

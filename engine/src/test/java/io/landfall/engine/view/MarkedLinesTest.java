@@ -42,6 +42,8 @@ Arguments.of("the second of three equal tables", "HEADER 7,LAST_ROW 9", "Plan fo
 + "Plan for April 2026/item,n/fig,1", "fig|6/nut|8/oat|3"),
 Arguments.of("a range with its header", "RANGE 7 9", "who,a,b,c/x,1,2,3/y,4,5,6/z,7,8,9/w,2,2,2//item,n/fig,5/nut,7//rate,20/days,31", "who,a,b,c/x,1,2,3//item,n/fig,6/nut,8/oat,3//days,30/rate,20", "fig|6/nut|8/oat|3"),
 Arguments.of("rows between two balances", "FIRST_ROW 4,LAST_ROW 6", "item,n/limit,500/Stan na 1 March,70/fig,12/nut,31/oat,4/Stan na 31 March,117/fee,1", "item,n/Stan na 1 April,117/tea,2/yam,6/Stan na 30 April,125/fee,1", "tea|2/yam|6"),
+Arguments.of("blocks with a name above each header", "HEADER 3,GROUP 2", "Stock/East/item,unit,n/fig,kg,1/nut,kg,2//West/item,unit,n/oat,kg,4", "Stock/of May/Coast/item,unit,n/tea,kg,1//Hills/item,unit,n/yam,kg,5", "tea|kg|1|Coast/yam|kg|5|Hills"),
+Arguments.of("parts with any indent", "NO_DATA 3", "item,n/fig,12/  dried,3/nut,31/oat,5/   rolled,2/rye,8", "item,n/tea,9/ green,4/yam,2", "tea|9/yam|2"),
 Arguments.of("no header above texts", "NO_HEADER", "Ann,Oslo/Bob,Rome/Cy,Bern", "Di,Riga/Ed,Graz", "Di|Riga/Ed|Graz"),
 Arguments.of("groups without a header", "NO_HEADER,GROUP 1", "East/fig,kg,1/nut,kg,2/West/oat,kg,4", "Coast/tea,kg,1/Hills/yam,kg,5", "tea|kg|1|Coast/yam|kg|5|Hills"),
 Arguments.of("a header of numbers", "HEADER 2", "7,7,7/0,10,20/1,4,6/2,5,9", "8,8,8/9,9,9/0,10,20/3,1,7", "3|1|7"));
@@ -77,6 +79,13 @@ Arguments.of("a header of numbers", "HEADER 2", "7,7,7/0,10,20/1,4,6/2,5,9", "8,
     }
 
     @Test
+void markingOneLevelKeepsTheOthersThatWereFound() throws IOException {
+byte[] book = workbook("item,n/East,43/ fruit,43/  fig,12/  nut,31/West,11/ grain,11/  oat,9/  rye,2");
+
+assertThat(Marked.proposal(book, at(Kind.GROUP, 3)).next(book)).map(String::strip).containsExactly("fig|12|East|fruit", "nut|31|East|fruit", "oat|9|West|grain", "rye|2|West|grain");
+}
+
+@Test
     void markedLinesStayChecksumsInTheColumnsThatHadSums() throws IOException {
         DatasetContract contract = Marked.proposal(text("item,n,age/EAST,43,90/Fig,12,3/Nut,31,4/WEST,19,70/Tea,10,5/Oat,9,6"), at(Kind.GROUP, 2)).contract();
 

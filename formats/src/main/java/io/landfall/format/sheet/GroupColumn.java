@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Gives each row of a sheet the name of its group at one level. The layout has only the lines of the groups. */
+/** Gives each row of a sheet the name of its group at one level. The layout has only their lines, and the name of one above the header. */
 final class GroupColumn {
 
     private static final int MAX_NAME_LENGTH = 1_000;
@@ -22,11 +22,15 @@ final class GroupColumn {
     private byte[] name = new byte[0];
     private int lastLine;
 
-    private GroupColumn(int column, String spans) {
+    private GroupColumn(int column, String spans, Map<String, String> headings) {
         this.column = column;
         for (String span : spans.split(",", -1)) {
             String[] ends = span.split("-", -1);
             lastLines.put(Integer.valueOf(ends[0]), Integer.valueOf(ends[1]));
+if (headings.containsKey(ends[0])) {
+name = headings.get(ends[0]).getBytes(StandardCharsets.UTF_8);
+lastLine = Integer.parseInt(ends[1]);
+}
         }
     }
 
@@ -35,7 +39,7 @@ final class GroupColumn {
         
         return contract.reading().fromGroup().entrySet().stream()
                 .filter(each -> !table.lines().groupsAt(each.getValue()).isEmpty())
-                .map(each -> new GroupColumn(contract.indexOf(each.getKey()), table.lines().groupsAt(each.getValue())))
+                .map(each -> new GroupColumn(contract.indexOf(each.getKey()), table.lines().groupsAt(each.getValue()), table.lines().headings()))
                 .toList();
     }
 

@@ -31,6 +31,7 @@ public record LinePattern(@JsonSetter(nulls = Nulls.AS_EMPTY) String in, @JsonSe
     public enum Trait {
         BOLD,
         NOT_BOLD,
+INDENTED,
         /** Its first words have no small letters. */
         CAPITALS,
         /** Its first filled cell counts only if it is the only one. */

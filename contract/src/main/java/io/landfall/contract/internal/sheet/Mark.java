@@ -26,7 +26,10 @@ public record Mark(Kind mark, @JsonSetter(nulls = Nulls.AS_EMPTY) String value, 
     /** The property of the contract. */
     public static final String PROPERTY = "landfall.marks";
 
-    /** Copies the lists. */
+    /** The value of a group whose first name stands above the header, which each further group repeats. */
+public static final String ABOVE_HEADER = "above-header";
+
+/** Copies the lists. */
     public Mark {
         names = List.copyOf(names);
         sums = List.copyOf(sums);
@@ -78,14 +81,19 @@ public record Mark(Kind mark, @JsonSetter(nulls = Nulls.AS_EMPTY) String value, 
         return new Mark(mark, value, title, names, count > 1 ? count : 0, nth, like, first, sums);
     }
 
-    /** The same with other columns of sums. */
+    /** The same with another value. */
+public Mark withValue(String other) {
+return new Mark(mark, other, title, names, rows, nth, like, level, sums);
+}
+
+/** The same with other columns of sums. */
     public Mark withSums(List<String> columns) {
         return new Mark(mark, value, title, names, rows, nth, like, level, columns);
     }
 
     /** Equal for marks of the same content. */
     public String id() {
-        return mark.word() + "-" + Integer.toHexString(Json.text(atLevels(0, 0).withSums(List.of())).hashCode());
+        return mark.word() + "-" + Integer.toHexString(Json.text(mark.isOfLines() ? like : this).hashCode());
     }
 
     /** Whether it has what its kind needs. */

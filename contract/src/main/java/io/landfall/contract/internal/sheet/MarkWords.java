@@ -53,7 +53,8 @@ public final class MarkWords {
         return switch (trait) {
             case BOLD -> Message.of("mark.bold");
             case NOT_BOLD -> Message.of("mark.not-bold");
-            case CAPITALS -> Message.of("mark.capitals");
+            case INDENTED -> Message.of("mark.indented");
+case CAPITALS -> Message.of("mark.capitals");
             case NUMBERS -> Message.of("mark.numbers");
             case NO_NUMBERS -> Message.of("mark.no-numbers");
             case AFTER_GAP -> Message.of("mark.after-gap");

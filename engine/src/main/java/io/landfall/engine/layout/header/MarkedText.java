@@ -79,7 +79,13 @@ public final class MarkedText {
         return Optional.empty();
     }
 
-    /** A header may name only the first fields. One name too few is a question. */
+    /** Marking the header that would be guessed keeps its rows of units. */
+private static Frame withUnits(Frame marked) throws IOException {
+Frame guessed = GuessedHeader.find(marked.rows().stream().skip(marked.titles().size()).toList(), new Decisions(Map.of(), Decisions.Asker.ASSUME));
+return guessed.header().equals(marked.header()) ? marked.withUnits(guessed.units().size()) : marked;
+}
+
+/** A header may name only the first fields. One name too few is a question. */
     private static Frame widened(Frame frame, List<Mark> marks) {
         int unnamed = Frame.usualSize(MarkedRows.cleaned(frame, marks).below()) - frame.names().size();
         return unnamed < 2 ? frame : frame.withNames(Stream.concat(frame.names().stream(), Collections.nCopies(unnamed, "").stream()).toList());
@@ -88,8 +94,10 @@ public final class MarkedText {
     /** The frame of a text or a sheet whose header is marked, or which is marked to have none. */
     public static Optional<Frame> frame(Grid grid, List<Mark> marks) throws IOException {
         Optional<Frame> named = MarkedHeader.find(grid, marks);
-        return named.isPresent() || Mark.Kind.NO_HEADER.among(marks).isEmpty()
-                ? named
+        if (named.isPresent()) {
+return Optional.of(withUnits(named.get()));
+}
+return Mark.Kind.NO_HEADER.among(marks).isEmpty() ? Optional.empty()
                 : Optional.of(MarkedHeader.without(GuessedHeader.find(TextHead.rows(grid), new Decisions(Map.of(), Decisions.Asker.ASSUME)), marks));
     }
 }

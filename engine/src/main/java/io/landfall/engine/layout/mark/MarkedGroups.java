@@ -39,7 +39,13 @@ return line.isParent() && (like.outline().isPresent() || like.traits().contains(
         stacked.add(new Head(line, mark));
     }
 
-    void addRow(BodyLine line) {
+    /** No reader of rows sees this line, so the layout has its name. */
+void addTitle(BodyLine line, Mark mark) {
+addHead(line, mark);
+headings.put(String.valueOf(line.number()), name(line.row().texts()));
+}
+
+void addRow(BodyLine line) {
         for (int at = 0; at < stacked.size(); at++) {
             Head head = stacked.get(at);
             // Of levels that look the same, the lowest stands directly above the rows.

@@ -1,5 +1,6 @@
 package io.landfall.engine.layout.mark;
 
+import io.landfall.contract.internal.sheet.LinePattern;
 import io.landfall.contract.reading.Question;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -66,6 +67,7 @@ return of(body, frame, decisions.marks());
             BodyLine.read(body, rows::findStart);
         }
         if (!rows.rules.isEmpty()) {
+rows.takeTitle();
             BodyLine.read(body, rows::take);
         }
         return rows;
@@ -90,7 +92,20 @@ return of(body, frame, decisions.marks());
                 .count());
     }
 
-    private void findStart(BodyLine line) {
+    private void takeTitle() {
+List<Rule> above = rules.stream().filter(rule -> rule.mark().value().equals(Mark.ABOVE_HEADER)).toList();
+List<BodyLine> titles = BodyLine.of(frame.titles());
+int levels = above.stream().mapToInt(rule -> Math.max(1, rule.mark().level()) + Math.max(1, rule.mark().rows()) - 1).max().orElse(0);
+for (BodyLine title : titles.subList(Math.max(0, titles.size() - levels), titles.size())) {
+// A title may have other fields than the body, so only its label is compared.
+above.stream().map(Rule::mark).filter(mark -> {
+LinePattern like = mark.like().orElseThrow();
+return BodyLine.test(LinePattern.ANY.labelled("", like.text(), like.starts(), like.ends()), FieldNames.of(frame)).test(title);
+}).findFirst().ifPresent(mark -> groups.addTitle(title, mark));
+}
+}
+
+private void findStart(BodyLine line) {
         if (isFirst(Mark.Kind.ROWS_AFTER, line)) {
             start = line.number();
         }
