@@ -14,7 +14,7 @@ import java.util.Map;
  * @param skipped the records of the body that are no rows, by their first lines, such as {@code 7,20-22}
  * @param groups for each level from the top, the line that names each group and its last line, such as {@code 4-9,10-12}
  * @param continued those of the skipped records whose texts are added to the row above, in the same notation
- * @param headings of a text: the name of each group, by its line
+ * @param headings the name of each group in a text or above the header, by its line
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Lines(

@@ -1,5 +1,6 @@
 package io.landfall.engine.view;
 
+import io.landfall.format.source.UnreadableFileException;
 import java.util.ArrayList;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
@@ -47,7 +48,10 @@ final class OtherColumns {
 
     List<Edit> edits(List<Mark> marks) throws IOException {
         if (!ofHead(marks).equals(ofHead(contract.reading().marks())) && contract.reading().unpivot().isEmpty()) {
-            follow(new Attributes(ContractDraft.marked(file, marks).yaml().getBytes(StandardCharsets.UTF_8)), marks);
+            Optional<Attributes> draft = draft(marks);
+if (draft.isPresent()) {
+follow(draft.get(), marks);
+}
         }
         int levels = Mark.Kind.GROUP.among(marks).stream().mapToInt(mark -> Math.max(1, mark.level()) + Math.max(1, mark.rows()) - 1).max().orElse(0);
         for (int level = 1; level <= levels; level++) {
@@ -60,7 +64,15 @@ final class OtherColumns {
         return edits;
     }
 
-    /** The marks that decide which headers a file has. */
+    private Optional<Attributes> draft(List<Mark> marks) throws IOException {
+try {
+return Optional.of(new Attributes(ContractDraft.marked(file, marks).yaml().getBytes(StandardCharsets.UTF_8)));
+} catch (UnreadableFileException e) {
+return Optional.empty(); // the contract may still read it, and reports the cause otherwise
+}
+}
+
+/** The marks that decide which headers a file has. */
     private static List<Mark> ofHead(List<Mark> marks) {
         return marks.stream().filter(mark -> Set.of(Mark.Kind.ONLY_SHEET, Mark.Kind.CHARSET, Mark.Kind.DELIMITER, Mark.Kind.HEADER, Mark.Kind.COLUMNS).contains(mark.mark())).toList();
     }

@@ -34,7 +34,7 @@ public record LinePattern(@JsonSetter(nulls = Nulls.AS_EMPTY) String in, @JsonSe
 INDENTED,
         /** Its first words have no small letters. */
         CAPITALS,
-        /** Its first filled cell counts only if it is the only one. */
+        /** Its first filled cell is a label, unless it stands alone in a later column. */
         NUMBERS,
         NO_NUMBERS,
         /** An empty line is above it. */

@@ -79,7 +79,7 @@ public record BodyLine(Row row, boolean isAfterGap, boolean isParent) {
             case NOT_BOLD -> !row.marks().bold();
             case INDENTED -> indent() > 0;
 case CAPITALS -> row.cells().stream().filter(Wording::hasLetters).limit(1).anyMatch(text -> text.chars().noneMatch(Character::isLowerCase));
-            case NUMBERS -> IntStream.range(row.filled() == 1 ? 0 : first() + 1, row.size()).anyMatch(field -> CellKind.of(row, field) == CellKind.NUMBER);
+            case NUMBERS -> IntStream.range(row.filled() == 1 ? 1 : first() + 1, row.size()).anyMatch(field -> CellKind.of(row, field) == CellKind.NUMBER);
             case NO_NUMBERS -> !has(Trait.NUMBERS);
             case AFTER_GAP -> isAfterGap;
             case PARENT -> isParent;
